@@ -1,5 +1,6 @@
 package dev.drydock.report;
 
+import dev.drydock.report.page.PageFrame;
 import static j2html.TagCreator.a;
 import static j2html.TagCreator.dd;
 import static j2html.TagCreator.div;
@@ -37,7 +38,7 @@ final class AboutSection {
                                 iff(start(run), start -> fact("Start", start)),
                                 fact("Warm-up", Quantities.plainTime(run.warmupNanos())),
                                 iff(Setup.of(run).network(), network -> fact("Network", network)),
-                                iff(LimitNotes.library(run), library -> fact("Ran the code of", library)),
+                                iff(LimitNotes.library(run), library -> fact("Library", library)),
                                 iff(LimitNotes.systems(run), systems -> fact("Modelled on", systems)),
                                 fact("Trials", trials(run)),
                                 fact("Seed", Long.toString(run.seed())))
@@ -46,7 +47,7 @@ final class AboutSection {
                         run.notes().stream()
                                 .filter(note -> !run.warnings().contains(note))
                                 .toList(),
-                        note -> p(note).withClass("note")));
+                        PageFrame::note));
     }
 
     private static DomContent linked(String paragraph) {

@@ -1,5 +1,7 @@
 package dev.drydock.report;
 
+import dev.drydock.report.figure.Labels;
+import dev.drydock.report.page.PageFrame;
 import static j2html.TagCreator.a;
 import static j2html.TagCreator.code;
 import static j2html.TagCreator.details;
@@ -18,7 +20,6 @@ import static j2html.TagCreator.ul;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Expectation;
 import dev.drydock.record.RunRecord;
-import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.report.failure.FailureSection;
@@ -43,7 +44,7 @@ final class CheckSection {
      * @param failure the section above, whose texts are not repeated
      */
     static DomContent of(RunRecord run, Optional<FailureSection> failure) {
-        List<String> labels = VariantNames.labels(run);
+        List<String> labels = new Labels(run).variants();
         List<Integer> listed = IntStream.range(0, labels.size())
                 .filter(i -> labels.size() <= Detailed.MOST
                         || !RunVerdict.isAllWell(run.variants().get(i)))
@@ -89,7 +90,7 @@ final class CheckSection {
     private static DomContent detail(Expectation result, Predicate<String> isAbove) {
         return span(isAbove.test(result.text())
                         ? a("see above").withHref("#" + FailureSection.ID)
-                        : text(result.detail()))
+                        : PageFrame.marked(result.detail()))
                 .withClass("detail");
     }
 

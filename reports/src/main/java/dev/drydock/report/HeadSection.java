@@ -30,11 +30,8 @@ import dev.drydock.verdict.RunVerdict;
 import j2html.tags.DomContent;
 import java.util.Optional;
 
-/** First section: the title, the answer in one sentence or what failed, its picture, and the outcome. */
+/** First section: the title, the verdict, the answer or what failed, and its picture. */
 final class HeadSection {
-    /** An answer with more characters is set in smaller type. */
-    private static final int LONG_ANSWER = 160;
-
     private HeadSection() {}
 
     /**
@@ -55,7 +52,8 @@ final class HeadSection {
                         iff(!subject.isEmpty(), p(subject).withClass("subject")),
                         each(
                                 Circumstance.BUSY.of(run).stream().toList(),
-                                note -> p(note).withClass("banner undecided")),
+                                note -> PageFrame.sentence(note).withClass("banner undecided")),
+                        outcome(run),
                         failure.map(section -> section.html(answer.text(), picture))
                                 .orElseGet(() -> each(
                                         answer(Optional.of(answer.text()).filter(text -> !text.isEmpty())), picture)),
@@ -63,10 +61,9 @@ final class HeadSection {
                                 ? answer(beside.flatMap(found -> LiveAnswer.of(run, found)))
                                 : CureSection.of(run),
                         ProxyAdvice.html(WinnerLines.of(run)),
-                        each(answer.notices(), notice -> p(notice).withClass("banner undecided")),
-                        outcome(run),
-                        iff(LimitNotes.versions(run), versions -> p(versions).withClass("note")),
-                        each(Interrupted.gaps(run), gap -> p(gap).withClass("note")),
+                        each(answer.notices(), notice -> PageFrame.sentence(notice).withClass("banner undecided")),
+                        iff(LimitNotes.versions(run), PageFrame::note),
+                        each(Interrupted.gaps(run), PageFrame::note),
                         PageFrame.contents())
                 // The lab page lists runs by these.
                 .withData("verdict", RunOutcome.word(run))
@@ -74,8 +71,8 @@ final class HeadSection {
     }
 
     private static DomContent answer(Optional<String> sentence) {
-        return sentence.<DomContent>map(answer -> p(LineBreaks.unbroken(answer))
-                        .withClasses("answer", iff(answer.length() > LONG_ANSWER, "long")))
+        return sentence.<DomContent>map(answer -> PageFrame.sentence(LineBreaks.unbroken(answer))
+                        .withClass("answer"))
                 .orElse(PageFrame.nothing());
     }
 
@@ -84,8 +81,9 @@ final class HeadSection {
                 MainPicture.isIncident(run) && !RunVerdict.isOpen(run) && RunVerdict.status(run) == Verdict.Status.HELD;
         return div(
                         strong(incident ? "The failure and its cure were reproduced. " : RunOutcome.word(run) + " "),
-                        text(RunOutcome.sentence(run, false)))
-                .withClass("banner " + (incident ? "open" : state(run)));
+                        PageFrame.marked(LineBreaks.unbroken(RunOutcome.sentence(run, false))))
+                .withClass("banner " + (incident ? "open" : state(run)))
+                .withId("verdict");
     }
 
     private static String state(RunRecord run) {

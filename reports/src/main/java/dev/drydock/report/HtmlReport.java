@@ -28,12 +28,10 @@ import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.player.PlayerCommand;
 import dev.drydock.report.player.PlayerControls;
 import dev.drydock.report.player.PlayerData;
-import dev.drydock.report.sweep.PeakSection;
 import dev.drydock.report.sweep.SweepSection;
 import dev.drydock.report.wording.Places;
 import dev.drydock.report.wording.PortableRun;
 import dev.drydock.report.wording.VariantWords;
-import dev.drydock.verdict.LoadCurves;
 import dev.drydock.verdict.RunVerdict;
 import dev.drydock.verdict.SweepMatrix;
 import dev.drydock.verdict.SweptAxis;
@@ -65,10 +63,10 @@ public final class HtmlReport {
     /** Ranks of sections; see {@link dev.drydock.record.SectionProvider#rank}. */
     private static final int LIVE_OR_RANKING = 100;
 
-    private static final int CURVES = 130;
+    private static final int AFTER_PICTURE = 130;
     private static final int MATRIX = 150;
     private static final int KEY_FIGURES = 200;
-    private static final int CURVES_OF_TWO_POINTS = 250;
+    private static final int CURVES = 250;
     private static final int COURSE = 300;
     private static final int COURSE_OF_RANKING = 580;
 
@@ -163,6 +161,7 @@ public final class HtmlReport {
                 new Ranked(
                         MATRIX,
                         MatrixSection.of(run)
+                                .map(MatrixSection::worded)
                                 .map(matrix -> new BlockHtml()
                                         .of(new Section("matrix", matrix.title(), MATRIX, matrix.blocks())))
                                 .orElse(PageFrame.nothing())),
@@ -174,30 +173,32 @@ public final class HtmlReport {
                 new Ranked(
                         800,
                         run.variants().stream().allMatch(RunVerdict::isAllWell) ? PageFrame.folded(checks) : checks),
-                new Ranked(1000, PageFrame.folded(MeasureSection.of(run))),
-                new Ranked(1100, ScenarioSection.of(run))));
+                new Ranked(1000, PageFrame.folded(MeasureSection.of(run)))));
         live.ifPresent(section -> all.add(new Ranked(LIVE_OR_RANKING, section)));
         boolean curved = sweep.isPresent() && SweptAxis.main(run).isPresent();
-        sweep.ifPresent(section -> all.add(new Ranked(
-                LoadCurves.of(run).isPresent() ? PeakSection.RANK : curved ? CURVES : CURVES_OF_TWO_POINTS,
-                section.html())));
+        sweep.ifPresent(section -> all.add(new Ranked(CURVES, section.html())));
         if (ranks) {
             ComparisonSection comparison = new ComparisonSection(run, contests);
             all.add(new Ranked(LIVE_OR_RANKING, comparison.ranking()));
             all.add(new Ranked(120, PageFrame.folded(comparison.pairs())));
         }
-        all.add(new Ranked(proof(run, live.isPresent() || ranks, curved) + 1, AboutSection.of(run, live.isPresent())));
+        int about = proof(run, live.isPresent() || ranks, curved) + 1;
+        all.add(new Ranked(about, AboutSection.of(run, live.isPresent())));
         all.addAll(Sections.ofPage(run, answer.rest()));
+        all.replaceAll(each -> run.variants().size() > 1 && each.rank() > about
+                ? new Ranked(each.rank(), PageFrame.folded(each.content()))
+                : each);
+        all.add(new Ranked(1100, ScenarioSection.of(run)));
         all.sort(Comparator.comparingInt(Ranked::rank));
         return all;
     }
 
-    /** Returns the rank of the section with the details of the answer; the question comes right after it. */
+    /** Returns the rank of the section with the details of the answer; the question follows, and a sweep folds the rest. */
     private static int proof(RunRecord run, boolean isLiveOrRanking, boolean isCurved) {
         if (isLiveOrRanking) {
             return LIVE_OR_RANKING;
         } else if (isCurved) {
-            return CURVES;
+            return AFTER_PICTURE;
         }
         return SweepMatrix.of(run).isPresent() ? MATRIX : run.variants().size() > 1 ? KEY_FIGURES : COURSE;
     }

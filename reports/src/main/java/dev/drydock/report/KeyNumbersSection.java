@@ -11,7 +11,6 @@ import dev.drydock.record.Estimate;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
-import dev.drydock.report.block.BlockHtml;
 import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.sweep.TableMeasures;
 import dev.drydock.report.wording.Means;
@@ -62,7 +61,7 @@ final class KeyNumbersSection {
     }
 
     private static String intervalNote(Estimate mean) {
-        return Quantities.percent(mean.confidence()) + " confidence interval, "
+        return Quantities.percent(mean.confidence()) + " CI, "
                 + Quantities.count((long) mean.samples()) + " trials";
     }
 
@@ -74,6 +73,6 @@ final class KeyNumbersSection {
             blocks.addAll(MeasureTables.notes(run, measures.shown()));
         }
         blocks.addAll(measures.note());
-        return section(h2(run.comparing() == null ? "Comparison" : "Key figures"), new BlockHtml().of(blocks));
+        return section(h2(run.comparing() == null ? "Comparison" : "Key figures"), Sections.html(run).of(blocks));
     }
 }

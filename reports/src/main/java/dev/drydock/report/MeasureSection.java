@@ -1,5 +1,6 @@
 package dev.drydock.report;
 
+import dev.drydock.report.figure.Labels;
 import static j2html.TagCreator.dd;
 import static j2html.TagCreator.details;
 import static j2html.TagCreator.div;
@@ -7,7 +8,6 @@ import static j2html.TagCreator.dl;
 import static j2html.TagCreator.dt;
 import static j2html.TagCreator.each;
 import static j2html.TagCreator.h2;
-import static j2html.TagCreator.p;
 import static j2html.TagCreator.section;
 import static j2html.TagCreator.summary;
 import static j2html.TagCreator.table;
@@ -22,7 +22,6 @@ import dev.drydock.record.PlaceMeasures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.ShardMeasures;
 import dev.drydock.record.Traits;
-import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.block.BlockHtml;
 import dev.drydock.report.page.PageFrame;
@@ -46,14 +45,13 @@ final class MeasureSection {
         if (Variants.measures(run).isEmpty()) {
             return PageFrame.nothing();
         }
-        List<String> labels = VariantNames.labels(run);
+        List<String> labels = new Labels(run).variants();
         boolean swept = labels.size() > 1;
         return section(
                 h2("Measures"),
-                p("Each trial yields one value; the table summarizes all trials. Use the name in grey in"
-                                + " expect:, it is also the one in run.json.")
-                        .withClass("note"),
-                each(Means.notes(run, all(run)), note -> p(note).withClass("note")),
+                PageFrame.note("Each trial yields one value; the table summarizes all trials. The names in grey"
+                        + " are those used in `expect` and `run.json`."),
+                each(Means.notes(run, all(run)), PageFrame::note),
                 meanings(run),
                 PageFrame.note(Detailed.note(run)),
                 each(Detailed.of(run), i -> {

@@ -30,7 +30,7 @@ final class MeasureTables {
         return List.of(
                 Column.text(heading),
                 Column.number("average"),
-                Column.number(Quantities.percent(Variants.confidence(run)) + " interval"),
+                Column.number(Quantities.percent(Variants.confidence(run)) + " CI"),
                 Column.number("median").ifItFits(),
                 Column.number("lowest – highest").ifItFits());
     }

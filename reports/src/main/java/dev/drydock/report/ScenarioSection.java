@@ -1,5 +1,6 @@
 package dev.drydock.report;
 
+import dev.drydock.report.figure.Labels;
 import static j2html.TagCreator.button;
 import static j2html.TagCreator.code;
 import static j2html.TagCreator.dd;
@@ -17,7 +18,6 @@ import static j2html.TagCreator.summary;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Machine;
 import dev.drydock.record.RunRecord;
-import dev.drydock.record.VariantNames;
 import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.wording.Quantities;
 import j2html.tags.DomContent;
@@ -86,7 +86,7 @@ final class ScenarioSection {
         facts.put("Seed", Long.toString(run.seed()));
         facts.put("Version", run.version());
         facts.put("Scenario digest (SHA-256)", run.digest());
-        List<String> labels = VariantNames.labels(run);
+        List<String> labels = new Labels(run).variants();
         for (int i = 0; i < labels.size(); i++) {
             String name = labels.size() == 1 ? "Trace hash" : "Trace hash, " + labels.get(i);
             facts.put(name, run.variants().get(i).traceHash());

@@ -35,7 +35,7 @@ record SearchSection(boolean ofPoints) implements SectionProvider {
 
     @Override
     public String title() {
-        return ofPoints ? "Points of the search" : "Search";
+        return ofPoints ? "Values tried" : "Search";
     }
 
     @Override
@@ -122,7 +122,7 @@ record SearchSection(boolean ofPoints) implements SectionProvider {
         List<String> notes = new ArrayList<>();
         if (!MeasureOrder.searched(words.run()).isEmpty()) {
             notes.add("Means with " + Quantities.percent(run.search().confidence())
-                    + " confidence intervals. Met and broken are decided by wider ones, which allow for the repeated looks,"
+                    + " confidence intervals. Met and broken are decided by wider ones, which correct for repeated testing,"
                     + " after at most " + Quantities.count((long) run.search().maxTrials()) + " trials.");
         }
         if (words.needsAllTrials()) {

@@ -1,5 +1,12 @@
 package dev.drydock.report;
 
+import dev.drydock.verdict.LoadCurves;
+import dev.drydock.report.sweep.AxisLabels;
+import dev.drydock.record.VariantNames;
+import java.util.Iterator;
+import java.util.HashMap;
+import java.util.Map;
+import dev.drydock.report.figure.Labels;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Section;
 import dev.drydock.record.SectionProvider;
@@ -66,7 +73,7 @@ final class Sections {
     /** Returns those of a page. */
     static List<Ranked> ofPage(RunRecord run, List<String> findings) {
         WhySection why = new WhySection(findings);
-        BlockHtml html = new BlockHtml();
+        BlockHtml html = html(run);
         List<Ranked> all = new ArrayList<>();
         why.html(run, html).ifPresent(content -> all.add(new Ranked(why.rank(), content)));
         for (Section section : of(OWN.stream(), run)) {
@@ -81,6 +88,21 @@ final class Sections {
                     FOLDED.contains(section.name()) ? PageFrame.folded(content) : content));
         }
         return all;
+    }
+
+    /** Returns a renderer that names variants and load curves as the charts do. */
+    static BlockHtml html(RunRecord run) {
+        Labels labels = new Labels(run);
+        Map<String, String> names = new HashMap<>();
+        Iterator<String> inCharts = labels.variants().iterator();
+        VariantNames.labels(run).forEach(name -> names.put(name, inCharts.next()));
+        // A single value is clear below its key.
+        LoadCurves.of(run).map(LoadCurves::axis).filter(axis -> axis.rest().size() > 1).ifPresent(axis -> {
+            AxisLabels brief = new AxisLabels(axis);
+            names.put(brief.lineHeading(run), "variant");
+            axis.lines().forEach(line -> names.put(brief.lineName(line.variants().getFirst()), labels.of(line.settings())));
+        });
+        return new BlockHtml(names);
     }
 
     /** Returns those of JSON. */

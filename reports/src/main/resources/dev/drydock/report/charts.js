@@ -40,6 +40,13 @@ function time(nanos) {
   return nanos === 0 ? '0 s' : inUnits(nanos, Math.abs(nanos) < 600e9 ? TIMES.slice(1) : TIMES);
 }
 
+/**
+ * A power of ten on a logarithmic axis, which would not be round in minutes.
+ *
+ * @param {number} nanos
+ */
+const timeTick = nanos => inUnits(nanos, TIMES.slice(1));
+
 function quantity(value, unit) {
   switch (unit) {
     case 'NANOSECONDS': return time(value);
@@ -154,6 +161,8 @@ function startCharts() {
       redrawAll();
     }
   });
+  // A folded chart may have been drawn without a width.
+  drawings.forEach((draw, id) => element(id).closest('details')?.addEventListener('toggle', () => redraw(id)));
   matchMedia('(prefers-color-scheme: dark)').addEventListener('change', redrawAll);
   addEventListener('beforeprint', () => fitPaper(true));
   addEventListener('afterprint', () => fitPaper(false));

@@ -89,7 +89,7 @@ function courseOption(trial) {
   if (hasClients) {
     option.yAxis.push(
       axis({ gridIndex: 1, splitNumber: 3, axisLine: { show: false }, axisLabel: { color: colour('--quiet') } }),
-      axis({ gridIndex: 2, type: 'log', axisLine: { show: false }, axisLabel: { color: colour('--quiet'), formatter: time } }));
+      axis({ gridIndex: 2, type: 'log', axisLine: { show: false }, axisLabel: { color: colour('--quiet'), formatter: timeTick } }));
     option.series.push(
       backdrop(1, trial, !narrow),
       rateSeries(trial, 'ok', 1, '--ok'),

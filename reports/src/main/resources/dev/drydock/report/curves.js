@@ -71,10 +71,10 @@ function drawLatency() {
         + params.filter(p => p.seriesType === 'line').map(p => p.marker + escaped(p.seriesName) + ' ' + time(p.value[1])).join('<br>'),
     }),
     xAxis: axis({
-      min: 0, interval: 1, name: 'percentile', nameLocation: 'middle', nameGap: 30,
+      min: 0, interval: 1, name: 'Percentile', nameLocation: 'middle', nameGap: 30,
       axisLabel: { color: colour('--quiet'), hideOverlap: true, alignMaxLabel: 'right', formatter: position => Number.isInteger(position) ? ninesLabel(position) : '' },
     }),
-    yAxis: axis({ type: 'log', axisLine: { show: false }, axisLabel: { color: colour('--quiet'), formatter: time } }),
+    yAxis: axis({ type: 'log', axisLine: { show: false }, axisLabel: { color: colour('--quiet'), formatter: timeTick } }),
     series,
   }));
   describe('latency', series.filter(each => each.type === 'line').map(({ name, data: points }) => (

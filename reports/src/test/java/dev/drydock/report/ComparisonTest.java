@@ -140,7 +140,7 @@ class ComparisonTest {
                 .contains(
                         "<h2 id=\"ranking\">Ranking</h2>",
                         "Drydock comparison",
-                        "Without a significant difference",
+                        "No significant difference",
                         "<h2 id=\"server-load\">Server load</h2>")
                 .contains("<title>s10: 80.0 %, 1,370 requests")
                 .contains("Latency of all variants")
@@ -152,7 +152,7 @@ class ComparisonTest {
         String page = HtmlReport.render(SampleServices.single());
 
         assertThat(page.substring(0, page.indexOf("<script")))
-                .contains("Latency, p99", "Goodput", "Server load", "measured from arrival to answer")
+                .contains("Latency, p99", "Goodput", "Server load", "measured from arrival to response")
                 .doesNotContain("Ranking", "term.", "elections", "Unavailability", "intended start");
     }
 
@@ -195,7 +195,7 @@ class ComparisonTest {
         RunRecord all = SampleServices.compared();
 
         assertThat(HtmlReport.render(all.withVariants(all.variants().subList(2, 4))))
-                .contains("Pair by pair", "about 160 more trials")
+                .contains("Pairwise comparisons", "about 160 more trials")
                 .doesNotContain("All pairs, comparing");
     }
 }

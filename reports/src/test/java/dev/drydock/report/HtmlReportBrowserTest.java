@@ -117,7 +117,7 @@ class HtmlReportBrowserTest {
         assertThat(saved).isEqualTo(SweepFiguresTest.files(run).get("sweep-sojourn.mean-over-throughput-by-load.svg"));
         assertThat(browser.evaluate("document.querySelector('#sweep svg').textContent")
                         .asString())
-                .contains("Mean latency (ms)", "Goodput (1/s)");
+                .contains("Mean latency (ms)", "Goodput (per second)");
         assertThat(browser.evaluate("document.getElementById('sweep-caption').textContent")
                         .asString())
                 .contains("Mean latency by goodput");
@@ -205,6 +205,12 @@ class HtmlReportBrowserTest {
 
         assertThat(browser.evaluate("document.querySelectorAll('img').length").intValue())
                 .isZero();
+        browser.evaluate("""
+                new Promise(resolve => {
+                  const fold = document.querySelector('#course').closest('details');
+                  fold.addEventListener('toggle', () => resolve(true));
+                  fold.open = true;
+                })""");
         browser.evaluate("document.querySelector('#course').scrollIntoView()");
         for (int x = 150; x < 1_000; x += 50) {
             browser.call("Input.dispatchMouseEvent", Map.of("type", "mouseMoved", "x", x, "y", 200));
@@ -235,6 +241,21 @@ class HtmlReportBrowserTest {
             """).asString();
 
         assertThat(tip).contains("the slowest: " + SampleTrial.DELAY);
+    }
+
+    @Test
+    void aSweepUnfoldsItsChartsForALinkAndForPaper() throws Exception {
+        open(SampleRuns.swept());
+        String visible = "['course', 'latency'].filter(id => document.getElementById(id).checkVisibility()).join()";
+        assertThat(browser.evaluate(visible).asString()).isEmpty();
+
+        browser.evaluate("document.querySelector('.contents a[href^=\"#latency\"]').click()");
+        assertThat(browser.evaluate(visible).asString()).isEqualTo("latency");
+        browser.await("document.querySelector('#latency svg').getAttribute('width') > 300");
+
+        browser.evaluate("dispatchEvent(new Event('beforeprint'))");
+        assertThat(browser.evaluate(visible).asString()).isEqualTo("course,latency");
+        assertThat(browser.problems()).isEmpty();
     }
 
     @Test

@@ -114,7 +114,7 @@ class HtmlReportTest {
                         "Look for the gap in the throughput",
                         "1 of 4 expectations failed; all 5 checks held.",
                         LineBreaks.unbroken("The p99 write latency was 245 ms"),
-                        "95 % confidence interval, 20 trials",
+                        "95 % CI, 20 trials",
                         "Election Safety",
                         "<code id=\"command\">./drydock run leader-crash-five-regions --seed 42</code>",
                         run.digest(),

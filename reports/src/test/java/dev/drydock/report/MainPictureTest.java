@@ -23,7 +23,7 @@ class MainPictureTest {
     void theQuestionChoosesThePicture() {
         assertThat(picture(SampleFailures.twoLeaders())).contains("over time", ">Leader<");
         assertThat(picture(SampleRuns.leaderCrash())).contains("by percentile");
-        assertThat(picture(SampleServices.compared())).contains("the best first", "confidence intervals");
+        assertThat(picture(SampleServices.compared())).contains("best first", "confidence intervals");
         assertThat(picture(SampleSweep.overLoad(10, 20, 30).run())).containsPattern("by [a-z ]*load");
         assertThat(picture(SampleSweep.overLoad(10, 20).run())).contains("by variant");
     }
@@ -54,6 +54,11 @@ class MainPictureTest {
                 .contains(Look.VERMILION + "55")
                 .containsPattern(sample + Look.BLUE + "55")
                 .doesNotContainPattern(sample + Look.VERMILION + "55");
+    }
+
+    @Test
+    void barsShowTheirValuesAndWholeNames() {
+        assertThat(picture(SampleServices.compared())).containsPattern(">[0-9.]+ ms</text>").doesNotContain("…");
     }
 
     @Test

@@ -101,7 +101,7 @@ class SweepFiguresTest {
                 .doesNotHaveDuplicates();
         assertThat(svg).doesNotContain(HOLLOW);
         assertThat(texts(files.get("sweep-sojourn.p99-over-throughput-by-load.svg")))
-                .contains("Goodput (1/s)");
+                .contains("Goodput (per second)");
     }
 
     @Test

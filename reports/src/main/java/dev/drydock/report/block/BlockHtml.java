@@ -1,5 +1,7 @@
 package dev.drydock.report.block;
 
+import dev.drydock.report.wording.LineBreaks;
+import java.util.Map;
 import static j2html.TagCreator.code;
 import static j2html.TagCreator.div;
 import static j2html.TagCreator.each;
@@ -43,7 +45,21 @@ public final class BlockHtml {
     /** Longer texts in a table are wrapped. */
     private static final int LONGEST_LINE = 30;
 
+    private final Map<String, String> names;
     private int figures;
+
+    public BlockHtml() {
+        this(Map.of());
+    }
+
+    /** @param names what the page calls variants, by their names in the terminal and in JSON */
+    public BlockHtml(Map<String, String> names) {
+        this.names = names;
+    }
+
+    private String named(String name) {
+        return names.getOrDefault(name, name);
+    }
 
     /** Returns a section with its heading; nothing if it has no blocks. */
     public DomContent of(Section section) {
@@ -57,12 +73,12 @@ public final class BlockHtml {
 
     private DomContent of(Block block) {
         return switch (block) {
-            case Block.Heading heading -> h3(heading.text());
-            case Block.Sentence sentence -> p(sentence.text());
-            case Block.Note note -> p(note.text()).withClass("note");
+            case Block.Heading heading -> h3(PageFrame.marked(named(heading.text())));
+            case Block.Sentence sentence -> PageFrame.sentence(LineBreaks.unbroken(sentence.text()));
+            case Block.Note note -> PageFrame.note(note.text());
             case Block.Code code -> pre(code.text()).attr("tabindex", "0");
             case Block.Item item ->
-                div(p(strong(item.heading())), of(item.blocks()))
+                div(p(strong(PageFrame.marked(item.heading()))), of(item.blocks()))
                         .withClass("item " + item.level().name().toLowerCase(Locale.ROOT));
             case Block.More more -> of(more.blocks());
             case Block.Table table -> of(table, -1, "", row -> PageFrame.nothing());
@@ -76,7 +92,8 @@ public final class BlockHtml {
      * @param after the column that it follows; -1 for none
      * @param drawing its cell in each row
      */
-    public static DomContent of(Block.Table table, int after, String title, IntFunction<DomContent> drawing) {
+    public DomContent of(Block.Table whole, int after, String title, IntFunction<DomContent> drawing) {
+        Block.Table table = Tables.withoutEmptyColumns(whole.columns(), whole.rows());
         List<Column> columns = table.columns();
         List<Integer> all = IntStream.range(0, columns.size()).boxed().toList();
         List<Boolean> drawn = all.stream()
@@ -105,18 +122,18 @@ public final class BlockHtml {
                 .attr("tabindex", "0");
     }
 
-    private static String heading(Column column) {
-        String heading = column.heading().equals("cpu") ? "CPU" : column.heading();
+    private String heading(Column column) {
+        String heading = column.heading().equals("cpu") ? "CPU" : named(column.heading());
         return heading.length() < 2 || column.kind() == Column.Kind.NUMBER_OF
                 ? heading
                 : heading.substring(0, 1).toUpperCase(Locale.ROOT) + heading.substring(1);
     }
 
-    private static DomContent name(Cell cell) {
+    private DomContent name(Cell cell) {
         return th(content(cell, true)).attr("scope", "row");
     }
 
-    private static DomContent cell(Cell cell, Column column) {
+    private DomContent cell(Cell cell, Column column) {
         boolean words = column.kind() == Column.Kind.TEXT;
         String classes = ((words ? cell.text().length() > LONGEST_LINE ? "words long " : "words " : "")
                         + Cells.status(cell).map(RunOutcome::styleClass).orElse(""))
@@ -125,13 +142,15 @@ public final class BlockHtml {
     }
 
     /** The detail of words is beside them, that of a number below it. */
-    private static DomContent content(Cell cell, boolean words) {
-        String text = Cells.text(cell);
+    private DomContent content(Cell cell, boolean words) {
+        String name = named(Cells.text(cell));
+        // Code directly in a cell is styled as its detail.
+        DomContent text = name.contains("`") ? span(PageFrame.marked(name)) : text(name);
         return each(
-                cell.marked() ? strong(text) : text(text),
+                cell.marked() ? strong(text) : text,
                 cell.detail().isEmpty()
                         ? PageFrame.nothing()
-                        : words ? code(cell.detail()) : span(cell.detail()).withClass("interval"));
+                        : words ? code(PageFrame.marked(cell.detail())) : span(cell.detail()).withClass("interval"));
     }
 
     /** Draws the bars as SVG, without a script. The style sheet sets their width, and lets them end below the drawing. */

@@ -5,7 +5,6 @@ import static j2html.TagCreator.each;
 import static j2html.TagCreator.h1;
 import static j2html.TagCreator.header;
 import static j2html.TagCreator.main;
-import static j2html.TagCreator.p;
 import static j2html.TagCreator.strong;
 
 import dev.drydock.record.Section;
@@ -39,7 +38,7 @@ public final class BlockPage {
                 version,
                 header(
                         h1(title),
-                        div(strong(answer.getFirst()), each(answer.subList(1, answer.size()), sentence -> p(sentence)))
+                        div(strong(PageFrame.marked(answer.getFirst())), each(answer.subList(1, answer.size()), PageFrame::sentence))
                                 .withClass("banner " + status.name().toLowerCase(Locale.ROOT))),
                 main(each(sections, blocks::of)));
     }

@@ -1,5 +1,6 @@
 package dev.drydock.report.chart;
 
+import dev.drydock.report.figure.Labels;
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
@@ -8,7 +9,6 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.SeriesPoint;
 import dev.drydock.record.TrialCommand;
 import dev.drydock.record.TrialRecord;
-import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.report.wording.Detailed;
@@ -90,7 +90,7 @@ public record PageData(
     public record Distribution(String measure, String title, Measure.Unit unit, List<List<Curves.CdfPoint>> curves) {}
 
     public static PageData of(RunRecord run) {
-        List<String> labels = VariantNames.labels(run);
+        List<String> labels = new Labels(run).variants();
         List<Integer> detailed = Detailed.of(run);
         int rows = MAX_ROWS / Math.max(1, detailed.size());
         SortedMap<String, String> places = Places.of(run);

@@ -59,7 +59,7 @@ public final class ComparisonSection {
                 .toList();
         return shown.isEmpty()
                 ? PageFrame.nothing()
-                : section(h2("Pair by pair"), each(shown, this::compared)).withClass("ranking");
+                : section(h2("Pairwise comparisons"), each(shown, this::compared)).withClass("ranking");
     }
 
     private DomContent compared(Contest contest) {
@@ -92,10 +92,10 @@ public final class ComparisonSection {
                 .withClass("ranking");
     }
 
-    private static DomContent ranked(RankingBlocks rankings, Contest contest) {
+    private DomContent ranked(RankingBlocks rankings, Contest contest) {
         List<Row> rows = contest.rows();
         Bars bars = Bars.of(rows.stream().map(Row::mean).toList());
-        return BlockHtml.of(
+        return html.of(
                 rankings.table(contest, true, true, Integer.MAX_VALUE),
                 1,
                 bars.logarithmic() ? "Logarithmic scale" : "",
@@ -124,7 +124,7 @@ public final class ComparisonSection {
             return PageFrame.nothing();
         }
         Measure measure = contest.comparison().orElseThrow().measure();
-        List<String> heading = List.of("Without a significant difference", "Difference", "Result", "Outlook");
+        List<String> heading = List.of("No significant difference", "Difference", "Result", "Outlook");
         return PageFrame.table(
                 heading,
                 ties.stream()
@@ -143,7 +143,7 @@ public final class ComparisonSection {
         Ranking ranking = contest.ranking();
         List<Row> rows = contest.rows();
         return div(
-                p("All pairs, comparing the row with the column: ✓ better, ✗ worse, ≈ equal " + Contests.WITHIN
+                p("Each row compared with each column: ✓ better, ✗ worse, ≈ equal " + Contests.WITHIN
                                 + ", ? undecided. Variants that failed a check, lose more requests or have no steady state are not compared.")
                         .withClass("note"),
                 div(table(

@@ -82,7 +82,7 @@ public final class CourseSection {
                 chart(),
                 steps(run),
                 p(
-                                text("Drag across the chart to select a stretch, double-click to see all. With the"
+                                text("Drag across the chart to zoom in, and double-click to reset. With the"
                                         + " keyboard: "),
                                 kbd("+"),
                                 kbd("−"),

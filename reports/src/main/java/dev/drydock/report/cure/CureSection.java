@@ -5,7 +5,6 @@ import static j2html.TagCreator.code;
 import static j2html.TagCreator.div;
 import static j2html.TagCreator.each;
 import static j2html.TagCreator.iff;
-import static j2html.TagCreator.p;
 import static j2html.TagCreator.pre;
 
 import dev.drydock.record.RunRecord;
@@ -27,7 +26,7 @@ public final class CureSection {
 
     private static DomContent html(CureWords words) {
         String lead = CureWords.joined(words.variant(), words.blame());
-        return div(iff(!lead.isEmpty(), p(LineBreaks.unbroken(lead))), each(words.advice(), CureSection::advice))
+        return div(iff(!lead.isEmpty(), PageFrame.sentence(LineBreaks.unbroken(lead))), each(words.advice(), CureSection::advice))
                 .withId("cures");
     }
 
@@ -43,7 +42,7 @@ public final class CureSection {
                         button("Copy").withType("button").withClass("copy-cure needs-script"))
                 .withClass("command");
         return div(
-                        p(LineBreaks.unbroken(advice.text())),
+                        PageFrame.sentence(LineBreaks.unbroken(advice.text())),
                         iff(!advice.command().isEmpty(), command),
                         ProxyAdvice.html(advice.proxyLines()))
                 .withClass(advice.set().isEmpty() ? "no-cure" : "cure");

@@ -52,9 +52,9 @@ public final class DistributionFigure {
                 List.of(Value.exact(0), Value.exact(1)));
         return Optional.of(labels.figure(
                 "distribution-" + name,
-                measure.title() + ": distribution over the trials",
+                measure.title() + ": distribution across trials",
                 (shown.size() < lines.size() ? "The first " + MOST_CURVES + " of " + lines.size() + " variants. " : "")
-                        + "A curve that ends below 100 % has trials that ended before the measured time did. "
+                        + "A curve that ends below 100 % includes trials that ended before the value was known. "
                         + new Marks(run).source(),
                 new LineChart(x, new LineChart.Plot("", y, shown))));
     }

@@ -34,10 +34,10 @@ public final class DistributionSection {
                 .findFirst()
                 .orElse(distributions.get(0).measure());
         return section(
-                h2("Distribution over the trials"),
+                h2("Distribution across trials"),
                 PageFrame.note(data.choice()),
                 p("Share of the trials in which the measure was at or below a value. A curve that ends below"
-                                + " 100 % has trials that ended before the measured time did.")
+                                + " 100 % includes trials that ended before the value was known.")
                         .withClass("note"),
                 div(label(
                                 text("Measure "),

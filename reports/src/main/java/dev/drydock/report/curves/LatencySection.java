@@ -53,7 +53,7 @@ public final class LatencySection {
                 PageFrame.note(data.choice()),
                 p(counted(run) + leftOut(run)
                                 + " Lines combine all trials; a point with whiskers shows the mean of that"
-                                + " percentile over single trials with its "
+                                + " percentile across trials, with its "
                                 + Quantities.percent(Variants.confidence(run))
                                 + " confidence interval.")
                         .withClass("note"),
@@ -77,8 +77,8 @@ public final class LatencySection {
 
     private static String counted(RunRecord run) {
         return Variants.isOfServices(run)
-                ? "Latency is measured from arrival to answer; waiting time is the part spent in the queues of"
-                        + " servers. Each further nine of the percentile has the same width, to show the tail."
+                ? "Latency is measured from arrival to response; waiting time is the part spent in"
+                        + " server queues. The percentile axis is stretched to show the tail."
                 : "Measured from the intended start of each operation, so that a stalled client does not hide"
                         + " delays.";
     }
@@ -103,7 +103,7 @@ public final class LatencySection {
         for (int i = 0; i < data.variants().size(); i++) {
             PageData.Variant variant = data.variants().get(i);
             if (!variant.percentiles().isEmpty()) {
-                views.add(new View("variant:" + i, "all of " + variant.label()));
+                views.add(new View("variant:" + i, variant.label() + ": all latencies"));
             }
         }
         return views;

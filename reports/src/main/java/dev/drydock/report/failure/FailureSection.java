@@ -1,5 +1,6 @@
 package dev.drydock.report.failure;
 
+import static j2html.TagCreator.iff;
 import static j2html.TagCreator.b;
 import static j2html.TagCreator.details;
 import static j2html.TagCreator.div;
@@ -97,18 +98,20 @@ public final class FailureSection {
 
     /** Returns the section, headed by the answer of the run and by its picture, unless the failure has a drawing of its own. */
     public DomContent html(String answer, DomContent picture) {
+        List<Failure> rest = shown.stream().filter(each -> !drawn.contains(each)).toList();
+        int open = Math.min(rest.size(), run.variants().size() > 1 ? 1 : MOST);
         boolean own = run.comparing() == null
                 && (!drawn.isEmpty() || shown.getFirst().anomaly().isPresent());
         return div(
-                        p(LineBreaks.unbroken(answer)).withClass("answer"),
+                        PageFrame.sentence(LineBreaks.unbroken(answer)).withClass("answer"),
                         own ? PageFrame.nothing() : picture,
                         conflicts().map(this::history).orElse(PageFrame.nothing()),
                         CureSection.of(run),
-                        each(
-                                shown.stream()
-                                        .filter(each -> !drawn.contains(each))
-                                        .toList(),
-                                this::failure),
+                        each(rest.subList(0, open), this::failure),
+                        iff(
+                                open < rest.size(),
+                                details(summary("More failures"), each(rest.subList(open, rest.size()), this::failure))
+                                        .withClass("printed")),
                         ShortStory.of(run).map(this::story).orElse(PageFrame.nothing()))
                 .withClass("failure")
                 .withId(ID);
@@ -118,7 +121,7 @@ public final class FailureSection {
         return div(
                 each(
                         IntStream.range(0, drawn.size()).boxed().toList(),
-                        i -> p(drawn.get(i).causeSentence())
+                        i -> PageFrame.sentence(drawn.get(i).causeSentence())
                                 .attr("data-key", Integer.toString(i))
                                 .withCondHidden(i > 0)),
                 figure.html(),
@@ -140,7 +143,7 @@ public final class FailureSection {
         Optional<DomContent> bound = failure.isOfCheck() ? Optional.empty() : BoundFigure.of(run, failure);
         boolean isAnswer = run.comparing() == null && shown.getFirst().equals(failure);
         return div(
-                        isAnswer ? PageFrame.nothing() : p(b(FailureAnswer.sentence(run, failure))),
+                        isAnswer ? PageFrame.nothing() : p(b(PageFrame.marked(FailureAnswer.sentence(run, failure)))),
                         bound.orElseGet(() -> events.isEmpty()
                                 ? failure.isOfCheck() ? cause(failure) : PageFrame.nothing()
                                 : events(events)),
@@ -157,7 +160,7 @@ public final class FailureSection {
                                 b(AnomalyWords.title(anomaly)),
                                 text(", which " + anomaly.level().word() + " forbids:")),
                         new AnomalyFigure(anomaly).html()))
-                .orElseGet(() -> p(failure.causeSentence()));
+                .orElseGet(() -> PageFrame.sentence(failure.causeSentence()));
     }
 
     private static DomContent events(List<FailureEvents.Event> events) {

@@ -5,13 +5,14 @@ import java.util.List;
 /** Draws axes with their ticks and titles. */
 final class Axes {
     /** Share of a picture's width that the names of rows may take. */
-    private static final double NAMES = 0.55;
+    private static final double NAMES = 0.45;
 
     private Axes() {}
 
     /** Returns the width of a vertical axis with its labels and title, and the picture's margin. */
     static double width(Picture picture, Scale y, double height) {
-        double labels = labels(picture, y, Ticks.of(y, height, false)).stream()
+        double labels = labels(picture, y, height).stream()
+                .flatMap(List::stream)
                 .map(label -> Lettering.width(label, Picture.NORMAL))
                 .reduce(0.0, Math::max);
         return Picture.MARGIN + titleWidth(y.title(), height) + labels + 7;
@@ -26,12 +27,21 @@ final class Axes {
         return Lettering.lines(title, Picture.LARGE, length + 10);
     }
 
-    private static List<String> labels(Picture picture, Scale scale, List<Double> ticks) {
-        return scale.rows().isEmpty()
-                ? Ticks.labels(scale, ticks)
+    /** Returns the name of a row in as many lines as it needs. */
+    static List<String> name(Picture picture, String name) {
+        return Lettering.lines(name, Picture.NORMAL, NAMES * picture.width());
+    }
+
+    /** Returns the lines of each label of a vertical axis. A name is shortened only if its row is too low for them. */
+    private static List<List<String>> labels(Picture picture, Scale y, double height) {
+        List<Double> ticks = Ticks.of(y, height, false);
+        return y.rows().isEmpty()
+                ? Ticks.labels(y, ticks).stream().map(List::of).toList()
                 : ticks.stream()
-                        .map(row -> Lettering.fitted(
-                                scale.rows().get(row.intValue()), Picture.NORMAL, NAMES * picture.width()))
+                        .map(row -> y.rows().get(row.intValue()))
+                        .map(name -> name(picture, name).size() * Picture.NORMAL <= height / ticks.size()
+                                ? name(picture, name)
+                                : List.of(Lettering.fitted(name, Picture.NORMAL, NAMES * picture.width())))
                         .toList();
     }
 
@@ -43,15 +53,19 @@ final class Axes {
         StringBuilder frame = new StringBuilder(
                 "M" + Paths.point(left, area.top()) + "V" + Paths.number(bottom) + "H" + Paths.number(area.right()));
         List<Double> ticks = Ticks.of(area.y(), bottom - area.top(), false);
-        List<String> labels = labels(picture, area.y(), ticks);
+        List<List<String>> names = labels(picture, area.y(), bottom - area.top());
         for (int i = 0; i < ticks.size(); i++) {
             double at = area.down(area.y().ofTick(ticks.get(i)));
             grid.append(uprightGrid ? "" : Paths.segment(left, at, area.right(), at));
             frame.append(Paths.segment(left - 4, at, left, at));
-            picture.text(left - 7, at + 4.5, labels.get(i), Picture.NORMAL, 1);
+            List<String> lines = names.get(i);
+            for (int line = 0; line < lines.size(); line++) {
+                double y = at + 4.5 + Picture.NORMAL * (line - (lines.size() - 1) / 2.0);
+                picture.text(left - 7, y, lines.get(line), Picture.NORMAL, 1);
+            }
         }
         ticks = Ticks.of(area.x(), area.across(1) - area.across(0), true);
-        labels = labels(picture, area.x(), ticks);
+        List<String> labels = Ticks.labels(area.x(), ticks);
         for (int i = 0; i < ticks.size(); i++) {
             double at = area.across(area.x().ofTick(ticks.get(i)));
             frame.append(Paths.segment(at, bottom, at, bottom + 4));

@@ -1,12 +1,13 @@
 package dev.drydock.report.figure;
 
+import dev.drydock.verdict.SweepMatrix;
+import java.util.stream.IntStream;
 import dev.drydock.record.FigureOptions;
 import dev.drydock.record.FigureOptions.Axis;
 import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
 import dev.drydock.report.wording.RunOutcome;
-import dev.drydock.report.wording.Titles;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -56,12 +57,8 @@ public final class Labels {
     /** Returns the axis of a measure: {@code Mean write latency} for the title {@code Write latency, mean}. */
     public Axis axis(Measure measure) {
         String title = measure.traits().title();
-        int comma = title.lastIndexOf(", ");
-        String kind = measure.traits().quantile() == 0.5
-                ? "median"
-                : title.substring(comma + 1).strip();
-        if (comma > 0 && kind.matches("[a-z]+")) {
-            title = RunOutcome.capital(kind) + " " + Titles.lower(title.substring(0, comma));
+        if (title.matches(".*, ([a-z]+|p50)")) {
+            title = RunOutcome.capital(measure.traits().phrase());
         }
         return axis(measure.name(), (measure.owner().isEmpty() ? "" : measure.owner() + ": ") + title);
     }
@@ -104,6 +101,37 @@ public final class Labels {
                 .map(key -> ownName(key, settings.get(key), options.names())
                         .orElseGet(() -> withKey(key, settings.get(key), settings.size() > 1)))
                 .collect(Collectors.joining(", "));
+    }
+
+    /** Returns the names of all variants. Their short names stay if a ranking shows those, or if two would be alike. */
+    public List<String> variants() {
+        List<String> brief = VariantNames.labels(run);
+        List<String> names = IntStream.range(0, brief.size())
+                .mapToObj(i -> run.variants().get(i).settings().isEmpty()
+                        ? brief.get(i)
+                        : of(run.variants().get(i).settings()))
+                .toList();
+        boolean ranked = run.comparing() != null && keys.size() == 1;
+        return ranked || names.stream().distinct().count() < names.size() ? brief : names;
+    }
+
+    /** Returns a matrix with its keys and values in words. */
+    public SweepMatrix worded(SweepMatrix matrix) {
+        int first = VariantNames.shortKey(run, keys.getFirst()).equals(matrix.rowKey()) ? 0 : 1;
+        String down = keys.get(first);
+        String across = keys.get(1 - first);
+        return new SweepMatrix(
+                ofKey(down, "", isNumber(matrix.rows().getFirst())).label().orElseThrow(),
+                ofKey(across, "", isNumber(matrix.columns().getFirst())).label().orElseThrow(),
+                values(down, matrix.rows()),
+                values(across, matrix.columns()),
+                matrix.cells());
+    }
+
+    private List<String> values(String key, List<String> values) {
+        return values.stream()
+                .map(value -> ownName(key, value, options.names()).orElseGet(() -> plain(value)))
+                .toList();
     }
 
     /** Returns a sentence that names settings, with a space after it; empty if there are none. */

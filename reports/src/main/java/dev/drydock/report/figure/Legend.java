@@ -23,7 +23,9 @@ final class Legend {
     }
 
     void add(String name, double sampleWidth, Sample sample) {
-        entries.add(new Entry(name, sampleWidth, sample));
+        if (entries.stream().noneMatch(entry -> entry.name.equals(name))) {
+            entries.add(new Entry(name, sampleWidth, sample));
+        }
     }
 
     /**

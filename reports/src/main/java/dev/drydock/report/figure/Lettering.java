@@ -39,7 +39,7 @@ public final class Lettering {
 
     /** Breaks a text into lines that fit; before a unit in brackets, if that is enough. */
     public static List<String> lines(String text, int size, double room) {
-        int unit = text.lastIndexOf(" (");
+        int unit = Math.max(text.lastIndexOf(" ("), Math.max(text.indexOf(" {"), text.indexOf(" per ")));
         if (unit > 0
                 && width(text, size) > room
                 && Math.max(width(text.substring(0, unit), size), width(text.substring(unit), size)) <= room) {
@@ -50,7 +50,11 @@ public final class Lettering {
             if (!lines.isEmpty() && width(lines.getLast() + " " + word, size) <= room) {
                 lines.add(lines.removeLast() + " " + word);
             } else {
-                lines.add(fitted(word, size, room));
+                lines.add("");
+                for (String part : word.split("(?<=[a-z][-.])")) {
+                    boolean fits = lines.getLast().isEmpty() || width(lines.getLast() + part, size) <= room;
+                    lines.add(fitted((fits ? lines.removeLast() : "") + part, size, room));
+                }
             }
         }
         return lines;

@@ -51,8 +51,18 @@ public record Line(String name, Style style, Look look, List<Point> points, List
      * A point of a line.
      *
      * @param x with an interval if it was measured; empty if that failed
+     * @param label written after its bar; may be empty
      */
-    public record Point(Optional<Estimate> x, Value y) {
+    public record Point(Optional<Estimate> x, Value y, String label) {
+        public Point(Optional<Estimate> x, Value y) {
+            this(x, y, "");
+        }
+
+        /** Returns the distance of the label from the end of the bar, which leaves room for signs. */
+        double gap() {
+            return 8 + 10 * y.marks().size();
+        }
+
         /** Returns a point without intervals; it has no value if y is not a number. */
         public static Point at(double x, double y) {
             return at(x, new Value(Double.isNaN(y) ? Optional.empty() : Optional.of(Value.exact(y)), List.of()));

@@ -19,6 +19,8 @@ public record LineChart(Scale x, List<Plot> plots, List<Estimate> spans) impleme
     public static final int MOST_LINES = 8;
 
     private static final double MOST_ROWS = 30;
+
+    private static final int MOST_NAME_LINES = 4;
     private static final double SAMPLE = 32;
 
     /**
@@ -78,8 +80,31 @@ public record LineChart(Scale x, List<Plot> plots, List<Estimate> spans) impleme
         this(x, List.of(plot), List.of());
     }
 
+    /** Returns one legend for several charts, and then a picture of each. The widths are in millimetres. */
+    public static List<Picture> sharingLegend(String title, List<LineChart> charts, double whole, double each) {
+        Picture key = new Picture("Legend", whole);
+        List<String> explained = new ArrayList<>(List.of(""));
+        List<Line> lines = charts.stream().flatMap(LineChart::lines).toList();
+        legend(key, new Plot("", charts.getFirst().x, lines), explained, Picture.MARGIN);
+        Legend notes = new Legend(Picture.SMALL);
+        List<Picture> pictures = new ArrayList<>(List.of(key));
+        for (LineChart chart : charts) {
+            pictures.add(new Picture(title, each));
+            chart.draw(pictures.getLast(), explained, key, notes);
+        }
+        notes.draw(key, "", Picture.MARGIN);
+        return pictures;
+    }
+
     @Override
     public void draw(Picture picture) {
+        Legend notes = new Legend(Picture.SMALL);
+        double left = draw(picture, new ArrayList<>(List.of("")), picture, notes);
+        notes.draw(picture, "", left);
+    }
+
+    /** Draws the plots, collects notes to be drawn on {@code key}, and returns the plots' left edge. */
+    private double draw(Picture picture, List<String> explained, Picture key, Legend notes) {
         double left = plots.stream()
                 .map(plot -> Axes.width(picture, plot.y, height(picture, plot)))
                 .reduce(0.0, Math::max);
@@ -90,14 +115,16 @@ public record LineChart(Scale x, List<Plot> plots, List<Estimate> spans) impleme
         double lastLabel = Lettering.width(
                 Ticks.labels(x, Ticks.of(x, picture.width() - left, true)).getLast(), Picture.NORMAL);
         double right = picture.width() - Picture.MARGIN - Math.max(0, Math.max(6, lastLabel / 2) - padding);
-        List<String> explained = new ArrayList<>(List.of(""));
-        Legend notes = new Legend(Picture.SMALL);
+        right -= lines().flatMap(line -> line.points().stream())
+                .filter(point -> !point.label().isEmpty())
+                .map(point -> point.gap() + Lettering.width(point.label(), Picture.SMALL) - 6)
+                .reduce(0.0, Math::max);
         for (int i = 0; i < plots.size(); i++) {
             Plot plot = plots.get(i);
             picture.extend(i == 0 ? 0 : 9);
             legend(picture, plot, explained, left);
-            if (!plot.label.isEmpty()) {
-                String label = Lettering.fitted(plot.label, Picture.NORMAL, (right - left) / 1.2);
+            double room = (picture.width() - Picture.MARGIN - left) / 1.2;
+            for (String label : plot.label.isEmpty() ? List.<String>of() : Lettering.lines(plot.label, Picture.NORMAL, room)) {
                 double y = picture.extend(Lettering.LINE) + 16;
                 picture.text(new Picture.Text(left, y, label, Picture.NORMAL, 0, Picture.INK, true, false));
             }
@@ -107,14 +134,14 @@ public record LineChart(Scale x, List<Plot> plots, List<Estimate> spans) impleme
                     spans.stream().map(span -> strip(area, span)).collect(Collectors.joining()), Look.VERMILION, 0.12);
             Axes.draw(picture, area, i == plots.size() - 1, plot.rowHeight() > 1);
             new LinePainter(picture, area).draw(plot.lines);
-            guides(picture, area, plot, notes);
+            guides(picture, area, plot, key, notes);
         }
         Axes.below(picture, x.title(), left, right);
         if (!spans.isEmpty()) {
-            notes.add("fault", 18, (at, y) -> picture.fill(Paths.box(at, y - 6, 13, 12), Look.VERMILION, 0.12));
+            notes.add("fault", 18, (at, y) -> key.fill(Paths.box(at, y - 6, 13, 12), Look.VERMILION, 0.12));
         }
-        Mark.explain(picture, notes, marked());
-        notes.draw(picture, "", left);
+        Mark.explain(key, notes, marked());
+        return left;
     }
 
     private List<Value> marked() {
@@ -140,8 +167,8 @@ public record LineChart(Scale x, List<Plot> plots, List<Estimate> spans) impleme
 
     private double height(Picture picture, Plot plot) {
         if (!plot.y.rows().isEmpty()) {
-            return Lettering.LINE
-                    * plot.rowHeight()
+            int lines = plot.y.rows().stream().map(name -> Axes.name(picture, name).size()).reduce(1, Math::max);
+            return Lettering.LINE * Math.max(plot.rowHeight(), Math.min(MOST_NAME_LINES, lines))
                     * Math.min(MOST_ROWS, plot.y.rows().size() + 0.2);
         }
         double whole = Math.clamp(0.55 * picture.width(), 160, 320);
@@ -192,11 +219,11 @@ public record LineChart(Scale x, List<Plot> plots, List<Estimate> spans) impleme
     }
 
     /** Draws the levels, and each boundary as an upright line in a strip that is its interval. */
-    private static void guides(Picture picture, Area area, Plot plot, Legend notes) {
+    private static void guides(Picture picture, Area area, Plot plot, Picture key, Legend notes) {
         for (Level level : plot.levels) {
             if (plot.y.has(level.y)) {
                 level(picture, area.left(), area.right(), area.yOf(level.y));
-                notes.add(level.name, 28, (at, y) -> level(picture, at, at + 24, y));
+                notes.add(level.name, 28, (at, y) -> level(key, at, at + 24, y));
             }
         }
         for (Line line : plot.lines) {
@@ -216,8 +243,8 @@ public record LineChart(Scale x, List<Plot> plots, List<Estimate> spans) impleme
         if (!bounded.isEmpty()) {
             String colour = bounded.size() == 1 ? bounded.getFirst().look().colour() : Picture.INK;
             notes.add("boundary with its interval", 18, (at, y) -> {
-                picture.fill(Paths.box(at, y - 7, 12, 14), colour, 0.12);
-                picture.stroke(Paths.segment(at + 6, y - 7, at + 6, y + 7), colour, 1);
+                key.fill(Paths.box(at, y - 7, 12, 14), colour, 0.12);
+                key.stroke(Paths.segment(at + 6, y - 7, at + 6, y + 7), colour, 1);
             });
         }
     }

@@ -161,6 +161,10 @@ final class LinePainter {
                         .append("M" + Paths.point(xOf(point), yOf(point))
                                 + line.marker(point, later, some -> new double[] {xOf(some), yOf(some)}));
                 signs.add(xOf(point), yOf(point), Mark.signs(point.y().marks()), colour);
+                if (!point.label().isEmpty()) {
+                    double end = area.xOf(point.x().orElseThrow().high());
+                    picture.text(end + point.gap(), yOf(point) + 4, point.label(), Picture.SMALL, 0);
+                }
                 last = point;
             }
         }

@@ -51,6 +51,7 @@ public final class Ticks {
             withMedian.add(1, 50.0);
             all.addAll(List.of(withMedian, withMedian.subList(1, withMedian.size()), nines, every(2, nines)));
         } else if (scale.kind() != Scale.Kind.LINEAR && high >= 5 * low) {
+            all.removeIf(swept -> !swept.stream().allMatch(Ticks::isRound));
             all.addAll(List.of(round(low, high, 1, 2, 5), round(low, high, 1, 3)));
             IntStream.rangeClosed(1, 4).forEach(decades -> all.add(every(decades, round(low, high, 1))));
         }
@@ -63,6 +64,11 @@ public final class Ticks {
             all.add(even);
         }
         return all;
+    }
+
+    /** Returns true for one significant digit, or a power of two. */
+    private static boolean isRound(double tick) {
+        return label(tick).matches("[0.]*\\d[0,]*") || (tick == Math.rint(tick) && Long.bitCount((long) tick) == 1);
     }
 
     private static List<Double> every(int step, List<Double> ticks) {

@@ -1,5 +1,9 @@
 package dev.drydock.report.lead;
 
+import dev.drydock.report.figure.LineChart;
+import dev.drydock.report.figure.Picture;
+import dev.drydock.report.figure.Chart;
+import java.util.List;
 import static j2html.TagCreator.div;
 import static j2html.TagCreator.each;
 import static j2html.TagCreator.figcaption;
@@ -131,16 +135,19 @@ public final class MainPicture {
 
     private static DomContent html(Panels panels, Predicate<VariantRecord> first) {
         return figure(
-                        drawing(panels, "wide", WIDE / panels.charts().size()),
-                        drawing(panels.startingWith(first), "narrow", NARROW),
+                        drawing(panels, "wide", WIDE, WIDE / panels.charts().size()),
+                        drawing(panels.startingWith(first), "narrow", NARROW, NARROW),
                         figcaption(panels.title() + ". " + panels.details().strip())
                                 .withClass("note"))
                 .withClass("lead");
     }
 
-    private static DomContent drawing(Panels panels, String layout, double millimetres) {
-        Stream<PaperFigure> figures =
-                panels.charts().stream().map(chart -> new PaperFigure("", panels.title(), "", chart, millimetres));
-        return div(each(figures.map(figure -> rawHtml(figure.picture().svg())))).withClasses("drawing", layout);
+    private static DomContent drawing(Panels panels, String layout, double whole, double millimetres) {
+        List<Chart> charts = panels.charts();
+        List<Picture> pictures = charts.size() == 1
+                ? List.of(new PaperFigure("", panels.title(), "", charts.getFirst(), whole).picture())
+                : LineChart.sharingLegend(
+                        panels.title(), charts.stream().map(LineChart.class::cast).toList(), whole, millimetres);
+        return div(each(pictures, picture -> rawHtml(picture.svg()))).withClasses("drawing", layout);
     }
 }

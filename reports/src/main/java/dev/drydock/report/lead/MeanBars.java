@@ -1,5 +1,7 @@
 package dev.drydock.report.lead;
 
+import dev.drydock.report.wording.Quantities;
+import dev.drydock.report.wording.Titles;
 import dev.drydock.record.Estimate;
 import dev.drydock.record.FigureOptions;
 import dev.drydock.record.Measure;
@@ -49,8 +51,7 @@ final class MeanBars {
             for (int i = 0; i < rows.size(); i++) {
                 add(
                         rows.get(i).rank() == 0 ? references : ranked,
-                        contest.records().get(rows.get(i).at()),
-                        i);
+                        contest.records().get(rows.get(i).at()), i, true);
             }
             if (!rows.isEmpty() && plots.size() < Panels.MOST) {
                 String name = references.isEmpty() ? "" : "Reference, not ranked";
@@ -59,13 +60,13 @@ final class MeanBars {
                 plots.add(new Plot(contest.label(), names, lines));
             }
         }
-        return panels(", the best first", plots);
+        return panels(", best first", plots);
     }
 
     /** Returns the variants in their own order, and in groups if two settings are swept; empty if none has the measure. */
     Optional<Panels> inOrder() {
         Optional<SweepMatrix> matrix =
-                SweepMatrix.of(run).filter(some -> some.rows().size() <= MOST_ROWS);
+                SweepMatrix.of(run).map(labels::worded).filter(some -> some.rows().size() <= MOST_ROWS);
         return panels(" by variant", List.of(matrix.map(this::grouped).orElseGet(this::listed)));
     }
 
@@ -73,7 +74,7 @@ final class MeanBars {
         List<String> names = new ArrayList<>();
         List<Line.Point> points = new ArrayList<>();
         run.variants().stream().limit(MOST_ROWS).forEach(variant -> {
-            add(points, variant, names.size());
+            add(points, variant, names.size(), true);
             names.add(labels.of(variant.settings()));
         });
         return new Plot("", Scale.rows(names), List.of(bars(points)));
@@ -89,7 +90,7 @@ final class MeanBars {
                 add(
                         points,
                         run.variants().get(matrix.cells().get(row).get(i)),
-                        fits ? row + (i + 1.0) / (columns + 1) - 0.5 : row);
+                        fits ? row + (i + 1.0) / (columns + 1) - 0.5 : row, fits);
             }
             lines.add(new Line(
                     matrix.columnKey() + ": " + matrix.columns().get(i),
@@ -97,17 +98,18 @@ final class MeanBars {
                     Look.of(i),
                     points));
         }
-        return new Plot("By " + matrix.rowKey(), Scale.rows(matrix.rows()), lines);
+        return new Plot("By " + Titles.lower(matrix.rowKey()), Scale.rows(matrix.rows()), lines);
     }
 
     private static Line bars(List<Line.Point> points) {
         return new Line("", Line.Style.PERCENTILES, Look.of(0), points);
     }
 
-    private void add(List<Line.Point> points, VariantRecord variant, double row) {
+    private void add(List<Line.Point> points, VariantRecord variant, double row, boolean labelled) {
         Value value = marks.value(variant, measure);
         if (value.mean().isPresent()) {
-            points.add(new Line.Point(value.mean(), new Value(Optional.of(Value.exact(row)), value.marks())));
+            String label = labelled ? Quantities.format(value.mean().get().value(), measure.unit()) : "";
+            points.add(new Line.Point(value.mean(), new Value(Optional.of(Value.exact(row)), value.marks()), label));
         }
     }
 

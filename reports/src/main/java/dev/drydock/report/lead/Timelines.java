@@ -151,7 +151,7 @@ final class Timelines {
         return errors
                 ? List.of(
                         new Quantity("Failed " + things, Measure.Unit.PER_SECOND, List.of(failed)),
-                        new Quantity("Successful", Measure.Unit.PER_SECOND, List.of(ok)))
+                        new Quantity("Successful " + things, Measure.Unit.PER_SECOND, List.of(ok)))
                 : List.of(new Quantity(RunOutcome.capital(things), Measure.Unit.PER_SECOND, List.of(ok, failed)));
     }
 

@@ -1,5 +1,6 @@
 package dev.drydock.report.matrix;
 
+import dev.drydock.report.figure.Labels;
 import dev.drydock.record.Block;
 import dev.drydock.record.Cell;
 import dev.drydock.record.Column;
@@ -101,5 +102,10 @@ public final class MatrixSection {
             row++;
         }
         return row;
+    }
+
+    /** Returns it with the names that charts use. */
+    public MatrixSection worded() {
+        return new MatrixSection(run, new Labels(run).worded(matrix));
     }
 }

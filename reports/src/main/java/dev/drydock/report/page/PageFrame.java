@@ -1,5 +1,7 @@
 package dev.drydock.report.page;
 
+import java.util.stream.IntStream;
+import j2html.tags.specialized.PTag;
 import static j2html.TagCreator.body;
 import static j2html.TagCreator.code;
 import static j2html.TagCreator.div;
@@ -69,8 +71,7 @@ public final class PageFrame {
                         body(
                                 each(content),
                                 footer(p("Drydock " + version
-                                        + ". This page is one file; it works offline and can"
-                                        + " be passed on as it is.")),
+                                        + ". This page is a single file that works offline.")),
                                 each(
                                         elements,
                                         (id, json) -> script(rawHtml(json))
@@ -154,7 +155,7 @@ public final class PageFrame {
         String html = section.render();
         int from = html.indexOf("<h2>");
         int until = html.indexOf("</h2>") + "</h2>".length();
-        return from < 0
+        return from < 0 || html.startsWith("</summary>", until)
                 ? section
                 : rawHtml(html.substring(0, from) + "<details class=\"fold\"><summary>" + html.substring(from, until)
                         + "</summary>" + html.substring(until, html.lastIndexOf("</section>"))
@@ -173,11 +174,25 @@ public final class PageFrame {
 
     /** Returns a remark; nothing if it is empty. */
     public static DomContent note(String text) {
-        return text.isEmpty() ? nothing() : p(text).withClass("note");
+        return text.isEmpty() ? nothing() : sentence(text).withClass("note");
     }
 
     /** Returns a command whose words stay whole, because a browser would break {@code --trial} after its first dash. */
     public static DomContent command(String words) {
         return code(each(List.of(words.split("(?<= )")), word -> span(word)));
+    }
+
+    /** Returns a paragraph of {@link #marked} text. */
+    public static PTag sentence(String text) {
+        return p(marked(text));
+    }
+
+    /** Escapes a text, and sets what is between two backticks as code, with ordinary spaces so that it can be pasted. */
+    public static DomContent marked(String text) {
+        String[] parts = text.split("`", -1);
+        return each(IntStream.range(0, parts.length)
+                .mapToObj(i -> i % 2 == 1 && i < parts.length - 1
+                        ? code(parts[i].replace('\u00a0', ' '))
+                        : TagCreator.text("`".repeat(i % 2) + parts[i])));
     }
 }

@@ -1,10 +1,10 @@
 package dev.drydock.report.proxy;
 
+import dev.drydock.report.page.PageFrame;
 import static j2html.TagCreator.code;
 import static j2html.TagCreator.div;
 import static j2html.TagCreator.each;
 import static j2html.TagCreator.iff;
-import static j2html.TagCreator.p;
 import static j2html.TagCreator.pre;
 
 import dev.drydock.record.Json;
@@ -81,7 +81,7 @@ public record ProxyAdvice(
         return each(
                 all,
                 advice -> div(
-                        p(advice.text),
+                        PageFrame.sentence(advice.text),
                         iff(
                                 !advice.lines.isEmpty(),
                                 div(pre(code(String.join("\n", advice.lines)))).withClass("command"))));

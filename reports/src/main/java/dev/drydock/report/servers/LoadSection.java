@@ -96,7 +96,7 @@ public final class LoadSection implements SectionProvider {
                 + " requests it held, waiting and in service, with the maximum of all servers at the top line."
                 + " Means over " + (trials == 1 ? "one trial" : Quantities.count(trials) + " trials")
                 + (run.variants().size() > MAX_VARIANTS ? ", for the first " + MAX_VARIANTS + " variants" : "")
-                + "; point at a bar for details.");
+                + "; hover over a bar for details.");
     }
 
     private static String rowName(RunRecord run) {

@@ -90,7 +90,7 @@ public final class MachinesSection implements SectionProvider {
                 ? List.of(table)
                 : List.of(
                         table,
-                        new Block.Note("Of two numbers, the first is before the first change, the second at the end."));
+                        new Block.Note("Two numbers give the count before the first change and at the end."));
     }
 
     private static Block table(Map<String, List<MachineReplicas>> byWorkload, List<String> machines) {

@@ -37,7 +37,7 @@ public final class UtilisationSection implements PageSection {
 
     @Override
     public String title() {
-        return "How busy the nodes were";
+        return "Node utilisation";
     }
 
     @Override

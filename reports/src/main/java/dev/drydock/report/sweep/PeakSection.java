@@ -69,7 +69,7 @@ public final class PeakSection implements SectionProvider {
         blocks.add(new Block.Note(RunOutcome.capital(latency.phrase()) + ", at the lightest load within "
                 + Math.round(100 * Peak.NEAR) + " % of the peak."
                 + (curves.peaks().stream().anyMatch(PeakSection::mayRise)
-                        ? " ≥: the curve did not level off, so the group may carry more."
+                        ? " ≥: the curve did not level off, so the peak may be higher."
                         : "")
                 + (curves.peaks().stream().anyMatch(peak -> peak.shape() == Peak.Shape.FELL)
                         ? " Where the throughput fell again, its peak may lie between two loads."

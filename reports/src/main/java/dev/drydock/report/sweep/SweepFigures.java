@@ -1,5 +1,6 @@
 package dev.drydock.report.sweep;
 
+import java.util.stream.IntStream;
 import dev.drydock.record.Estimate;
 import dev.drydock.record.FigureOptions;
 import dev.drydock.record.Measure;
@@ -164,12 +165,9 @@ public final class SweepFigures {
     }
 
     private Optional<Shown> overKey(SweptAxis axis, Panel panel, Measure measure) {
-        List<Line> lines = lines(
-                panel,
-                measure,
-                variant -> Optional.of(Value.exact(axis.at(variant))),
+        List<Line> lines = lines(panel, List.of(panel), measure, variant -> Optional.of(Value.exact(axis.at(variant))),
                 curve -> boundaries(axis, curve));
-        return chart(new AxisLabels(axis).scale(labels), measure, List.of(lines))
+        return chart(new AxisLabels(axis).scale(labels), measure, List.of(lines), List.of(panel))
                 .map(chart -> new Shown(
                         chart, words(new AxisLabels(axis).options(labels)), details(axis, panel, measure, lines)));
     }
@@ -188,9 +186,12 @@ public final class SweepFigures {
             return Optional.empty();
         }
         String name = latency.traits().ownable() ? latency.sibling(Measures.GOODPUT) : Measures.THROUGHPUT;
-        List<List<Line>> plots = panels.stream()
+        // Panels with the same curves share a legend, which cannot name the bottlenecks of each.
+        boolean repeated = panels.stream().map(Panel::shared).distinct().count() > 1;
+        List<Panel> named = repeated ? panels : panels.stream().map(panel -> withBottlenecks(axis, panel)).toList();
+        List<List<Line>> plots = named.stream()
                 .map(panel -> lines(
-                        withBottlenecks(axis, panel),
+                        panel, named,
                         latency,
                         variant -> Variants.summary(variant, name).map(MeasureSummary::mean),
                         curve -> List.of()))
@@ -204,10 +205,10 @@ public final class SweepFigures {
         load(axis).ifPresent(any -> rates.add(Value.exact(0)));
         Measure rate = Variants.measure(run, name).orElseThrow();
         Scale x = Scale.measured(labels.axis(rate), rate.unit(), rates);
-        boolean limits = load(axis).stream()
+        boolean limits = !repeated && load(axis).stream()
                 .flatMap(curves -> curves.peaks().stream())
                 .anyMatch(peak -> BottleneckWords.ofCurve(peak).isPresent());
-        return chart(x, latency, plots)
+        return chart(x, latency, plots, panels)
                 .map(chart -> new Shown(
                         chart,
                         words(labels.axis(rate)),
@@ -243,18 +244,19 @@ public final class SweepFigures {
 
     private List<Line> lines(
             Panel panel,
+            List<Panel> all,
             Measure measure,
             Function<VariantRecord, Optional<Estimate>> x,
             Function<List<VariantRecord>, List<Estimate>> boundaries) {
         List<Line> lines = new ArrayList<>();
-        int index = 0;
+        List<String> names = all.stream().flatMap(each -> each.curves().keySet().stream()).distinct().toList();
         for (Map.Entry<String, List<VariantRecord>> curve : panel.curves().entrySet()) {
             List<VariantRecord> variants = curve.getValue();
             List<Line.Point> points = variants.stream()
                     .map(variant -> new Line.Point(x.apply(variant), marks.value(variant, measure)))
                     .toList();
             Line simulated =
-                    new Line(curve.getKey(), Line.Style.MEANS, Look.of(index++), points, boundaries.apply(variants));
+                    new Line(curve.getKey(), Line.Style.MEANS, Look.of(names.indexOf(curve.getKey())), points, boundaries.apply(variants));
             lines.addAll(TheoryLines.with(simulated, variants, measure));
         }
         return lines;
@@ -288,7 +290,7 @@ public final class SweepFigures {
                 .toList();
     }
 
-    private Optional<LineChart> chart(Scale x, Measure measure, List<List<Line>> plots) {
+    private Optional<LineChart> chart(Scale x, Measure measure, List<List<Line>> plots, List<Panel> panels) {
         List<Line> lines = plots.stream().flatMap(List::stream).toList();
         if (lines.stream()
                 .flatMap(line -> line.points().stream())
@@ -301,8 +303,8 @@ public final class SweepFigures {
         Scale y = Scale.measured(labels.axis(measure), measure.unit(), heights);
         return Optional.of(new LineChart(
                 x,
-                plots.stream()
-                        .map(some -> new LineChart.Plot("", y, some, bounds))
+                IntStream.range(0, plots.size())
+                        .mapToObj(i -> new LineChart.Plot(plots.size() == 1 ? "" : panels.get(i).label(), y, plots.get(i), bounds))
                         .toList(),
                 List.of()));
     }

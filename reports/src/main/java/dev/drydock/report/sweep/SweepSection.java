@@ -1,5 +1,6 @@
 package dev.drydock.report.sweep;
 
+import dev.drydock.report.page.PageFrame;
 import static j2html.TagCreator.button;
 import static j2html.TagCreator.div;
 import static j2html.TagCreator.each;
@@ -115,9 +116,8 @@ public final class SweepSection {
                         .withClass("note"),
                 iff(
                         leftOut > 0,
-                        p("To keep this page small, it has no figures of "
+                        PageFrame.note("To keep this page small, it omits the charts of "
                                         + CountText.grouped(leftOut, "further measure")
-                                        + ". Name one in answer: to get them; measures.csv has all numbers.")
-                                .withClass("note")));
+                                        + ". List one under `answer` to chart it; `measures.csv` has all the numbers.")));
     }
 }

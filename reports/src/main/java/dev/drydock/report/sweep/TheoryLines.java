@@ -88,7 +88,7 @@ public final class TheoryLines {
                 .toList();
         return models.isEmpty()
                 ? ""
-                : "Theory is that of " + ListText.of(models, "and")
+                : "The theoretical model is " + ListText.of(models, "and")
                         + (covered.size() < curves.size() ? ", for " + ListText.of(covered, "and") + " only" : "")
                         + ", computed at the simulated points. "
                         + (bare

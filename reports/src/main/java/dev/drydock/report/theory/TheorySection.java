@@ -46,7 +46,7 @@ public final class TheorySection implements SectionProvider {
                 lines.stream().map(line -> row(line).subList(0, columns.size())).toList()));
         blocks.add(new Block.Note(
                 "z: how far the simulated mean lies above the exact value, in standard errors; between -2"
-                        + " and 2 in nineteen of twenty cases."));
+                        + " and 2 in 95 % of cases."));
         blocks.add(new Block.Note("Models: " + Theories.models(run) + "."));
         Theories.notes(run).forEach(note -> blocks.add(new Block.Note(note)));
         blocks.add(new Block.More(lines.stream()

@@ -1,5 +1,6 @@
 package dev.drydock.report.why;
 
+import dev.drydock.report.block.Tables;
 import dev.drydock.record.Block;
 import dev.drydock.record.CauseSummary;
 import dev.drydock.record.Cell;
@@ -39,7 +40,7 @@ final class CauseTable {
         boolean shares = causes.stream().allMatch(row -> row.getFirst().share() > 0);
         columns.addAll(
                 single ? List.of(Column.number("share"), shares ? count.ifItFits() : count) : variants.columns());
-        columns.add(Column.text("belongs to"));
+        columns.add(Column.text("setting"));
         List<List<Cell>> rows = new ArrayList<>();
         for (List<CauseSummary> same : causes) {
             CauseSummary cause = same.getFirst();
@@ -63,7 +64,7 @@ final class CauseTable {
             row.add(Cell.of(cause.cause().keyInWords()));
             rows.add(row);
         }
-        return List.of(new Block.Table(columns, rows));
+        return List.of(Tables.withoutEmptyColumns(columns, rows));
     }
 
     private static List<List<CauseSummary>> inRows(RunRecord run) {

@@ -31,7 +31,7 @@ final class TaskTable {
         }
         boolean single = run.variants().size() == 1;
         VariantCells variants = new VariantCells(run);
-        List<Column> columns = new ArrayList<>(List.of(Column.text("time of the operator's tasks")));
+        List<Column> columns = new ArrayList<>(List.of(Column.text("duration of operator tasks")));
         columns.addAll(single ? List.of(Column.number("mean")) : variants.columns());
         List<List<Cell>> rows = new ArrayList<>();
         for (String task : tasks) {

@@ -1,5 +1,6 @@
 package dev.drydock.report.why;
 
+import dev.drydock.report.figure.Labels;
 import static j2html.TagCreator.div;
 import static j2html.TagCreator.each;
 import static j2html.TagCreator.li;
@@ -18,7 +19,6 @@ import static j2html.TagCreator.ul;
 import dev.drydock.record.Cause;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.TimeSpent;
-import dev.drydock.record.VariantNames;
 import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.player.PlayerCommand;
 import dev.drydock.report.player.PlayerControls;
@@ -57,12 +57,12 @@ final class TimeBars {
     DomContent html() {
         boolean single = run.variants().size() == 1;
         boolean plays = PlayerCommand.of(run).isPresent();
-        List<String> labels = VariantNames.labels(run);
+        List<String> labels = new Labels(run).variants();
         double median = longest(false);
         double slowest = longest(true);
         DomContent head = tr(
                 single ? PageFrame.nothing() : td(),
-                th("Around the median").attr("scope", "col").attr("colspan", "2"),
+                th("Median").attr("scope", "col").attr("colspan", "2"),
                 th("Slowest 1 %").attr("scope", "col").attr("colspan", plays ? "3" : "2"));
         DomContent rows = each(
                 variants,

@@ -1,5 +1,6 @@
 package dev.drydock.report.why;
 
+import dev.drydock.report.block.Tables;
 import dev.drydock.record.Block;
 import dev.drydock.record.Cause;
 import dev.drydock.record.Cell;
@@ -25,11 +26,11 @@ final class TimeTable {
         List<Column> columns = new ArrayList<>();
         TimeSpent.Band band = band(run, times);
         String which = switch (band) {
-            case ALL -> "mean time";
-            case MEDIAN -> "median time";
+            case ALL -> "mean latency";
+            case MEDIAN -> "median latency";
             default -> "slowest 1 %";
         };
-        columns.add(Column.text((single ? "time" : which) + " of the " + things));
+        columns.add(Column.text((single ? "latency" : which) + " of " + things));
         boolean hasMean = single
                 && times.in(run.variants().getFirst())
                         .orElseThrow()
@@ -40,7 +41,7 @@ final class TimeTable {
             columns.add(Column.number("mean").ifItFits());
         }
         columns.addAll(single ? List.of(Column.number("median"), Column.number("slowest 1 %")) : variants.columns());
-        columns.add(Column.text("belongs to"));
+        columns.add(Column.text("setting"));
         List<List<Cell>> rows = new ArrayList<>();
         for (Cause part : times.parts()) {
             if (!single && inBand(run, times, part, band).findAny().isEmpty()) {
@@ -64,7 +65,7 @@ final class TimeTable {
             row.add(Cell.of(single ? part.keyInWords() : keys(run, times, part, band)));
             rows.add(row);
         }
-        return new Block.Table(columns, rows);
+        return Tables.withoutEmptyColumns(columns, rows);
     }
 
     private static TimeSpent.Band band(RunRecord run, Times times) {

@@ -22,6 +22,9 @@ public final class WhySection implements SectionProvider {
     /** Its name. */
     public static final String NAME = "why";
 
+    /** With more variants, the latency breakdown is folded. */
+    private static final int MOST_UNFOLDED = 8;
+
     private final List<Block> findings;
 
     /** Creates the section with the findings that the answer leaves out, in sentences. */
@@ -78,12 +81,12 @@ public final class WhySection implements SectionProvider {
                         html.of(causes),
                         html.of(TaskTable.of(run)),
                         each(times, each -> {
-                            String heading = "Where the time of the " + words.things(each.of()) + " went";
+                            String heading = "Latency breakdown: " + words.things(each.of());
                             DomContent bars = new TimeBars(run, each).html();
                             DomContent table = html.of(List.of(TimeTable.of(run, each)));
-                            return each.equals(times.getFirst())
-                                    ? each(h3(heading), bars, details(summary("Each part, and its setting"), table))
-                                    : details(summary(heading), bars, table);
+                            return each.equals(times.getFirst()) && run.variants().size() <= MOST_UNFOLDED
+                                    ? each(h3(heading), bars, details(summary("Parts and their settings"), table))
+                                    : details(summary(heading), bars, table).withClass("printed");
                         }))
                 .withClass("why"));
     }

@@ -45,7 +45,7 @@ class MachinesSectionTest {
             workload      m1      m2
             web        1 → 2   2 → 1
             db                     1
-            Of two numbers, the first is before the first change, the second at the end.
+            Two numbers give the count before the first change and at the end.
 
             """);
     }

@@ -236,7 +236,7 @@ class BottlenecksTest {
                 "arrivals: { poisson: 100/s }",
                 "sweep: { nodes.raft.batchDelay: [0ms, 10ms] }");
 
-        assertThat(why(run)).contains("mean time of the operations");
+        assertThat(why(run)).contains("mean latency of operations");
         assertThat(MeasureOrder.headlines(run))
                 .extracting(Measure::name)
                 .contains("throughput")

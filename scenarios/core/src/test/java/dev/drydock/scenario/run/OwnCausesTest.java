@@ -333,7 +333,7 @@ class OwnCausesTest {
                         .sum())
                 .isBetween(0.99 * mean, 1.01 * mean);
         assertThat(TextReport.render(run("services.api.work=200ms"), TextStyle.PLAIN))
-                .containsPattern("time of the requests +mean +median")
+                .containsPattern("latency of requests +mean +median")
                 .containsPattern("work at api( +200 ms){3}");
     }
 
