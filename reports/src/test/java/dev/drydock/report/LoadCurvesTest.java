@@ -67,7 +67,7 @@ class LoadCurvesTest {
                 .contains("reached 3,000/s", "had not levelled off at clients = 4")
                 .doesNotContain("carry", "bottleneck");
         assertThat(text()).contains("≥ 3,000/s");
-        assertThat(HtmlReport.render(sweep.run())).containsPattern("(?s)>Curves</h2>.*>Highest throughput</h2>");
+        assertThat(HtmlReport.render(sweep.run())).containsPattern("(?s)<figure class=.lead.*>Highest throughput</h2>.*>Curves</h2></summary>");
     }
 
     @Test
