@@ -127,10 +127,10 @@ public final class LoopRace {
                 ask(each.getValue(), figures);
             }
         }
-        System.out.println("How late a timer fires, or how long a request takes, and the processor time of each:");
+        System.out.println("How late a timer fires, or how long a request takes, and the CPU time of each:");
         all.forEach((what, figures) -> System.out.printf(
                 Locale.ROOT,
-                "%-42s p50 %7.1f, p99 %7.1f, p99.9 %7.1f us; processor time %5.1f us%n",
+                "%-42s p50 %7.1f, p99 %7.1f, p99.9 %7.1f us; CPU time %5.1f us%n",
                 what,
                 figures.nanos.getValueAtPercentile(50) / 1e3,
                 figures.nanos.getValueAtPercentile(99) / 1e3,

@@ -97,7 +97,7 @@ public final class BusyMachine {
             return "stop the other programs, and run it again";
         }
         return throttled.isEmpty()
-                ? "run it again with less load, fewer nodes, a longer warm-up or more processors"
+                ? "run it again with less load, fewer nodes, a longer warm-up or more CPUs"
                 : "run it again with a higher limit (--cpus) or less load";
     }
 
@@ -118,7 +118,7 @@ public final class BusyMachine {
             byOthers = busyShare > 1.5 * own;
             signs.add(String.format(
                     Locale.ROOT,
-                    "its processors were %.0f %% busy, %s%.0f %% with the run's own processes",
+                    "its CPUs were %.0f %% busy, %s%.0f %% with the run's own processes",
                     100 * Math.min(1, Math.max(own, busyShare)),
                     byOthers ? "only " : "",
                     100 * Math.min(1, own)));
@@ -129,7 +129,7 @@ public final class BusyMachine {
         int others = throttled.size() - 1;
         return String.format(
                 Locale.ROOT,
-                "%s was throttled by its processor limit for %.0f %% of the time%s",
+                "%s was throttled by its CPU limit for %.0f %% of the time%s",
                 worst.getKey(),
                 100 * worst.getValue(),
                 others == 0 ? "" : ", and " + CountText.of(others, "other") + " for less");

@@ -49,7 +49,7 @@ record RealStore(String name) {
                         Cause.REAL_STORE,
                         true,
                         "The times that " + name
-                                + " needs for its disk and processor are not measured. The model has only"
+                                + " needs for its disk and CPU are not measured. The model has only"
                                 + " those under nodes.disk and nodes.cpu; drydock calibrate fits them to this machine."));
     }
 }

@@ -37,7 +37,7 @@ public interface FleetProcess {
      * @throws FleetException if the fleet cannot
      */
     default void allow(CpuAllowance allowance) {
-        throw new FleetException("the processors of " + name() + " can only be set in Docker");
+        throw new FleetException("the CPUs of " + name() + " can only be set in Docker");
     }
 
     /** Returns true if the process exists, paused or not. */

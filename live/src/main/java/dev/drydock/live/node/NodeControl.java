@@ -103,7 +103,7 @@ final class NodeControl<M> {
     private void damage(Damage damage, double amount) {
         switch (damage) {
             case SLOW_PROCESSOR ->
-                throw new IllegalArgumentException("a node cannot slow its processor; limit its container instead");
+                throw new IllegalArgumentException("a node cannot slow its CPU; limit its container instead");
             case SLOW_DISK -> environment.slow(factor(amount));
             case FULL_DISK -> environment.full(amount > 0);
             case LYING_DISK -> throw new IllegalArgumentException("a live node's disk cannot lie about syncs");

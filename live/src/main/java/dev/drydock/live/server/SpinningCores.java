@@ -58,7 +58,7 @@ final class SpinningCores implements Cores {
     SpinningCores(Loop loop, int cores, double rate, boolean metered) {
         if (!THREADS.isCurrentThreadCpuTimeSupported()) {
             throw new IllegalArgumentException(
-                    "this Java machine cannot measure the processor time of a thread, which --spin"
+                    "this Java machine cannot measure the CPU time of a thread, which --spin"
                             + " needs; run without --spin");
         }
         this.loop = loop;

@@ -1,5 +1,6 @@
 package dev.drydock.report.figure;
 
+import dev.drydock.report.wording.VariantWords;
 import dev.drydock.verdict.SweepMatrix;
 import java.util.stream.IntStream;
 import dev.drydock.record.FigureOptions;
@@ -146,18 +147,8 @@ public final class Labels {
 
     /** Returns the name of a value that needs no key. */
     private Optional<String> ownName(String key, String value, Map<String, String> names) {
-        String shown = VariantNames.shown(value);
-        int brace = shown.indexOf(" {");
-        String name = brace < 0 ? shown : shown.substring(0, brace);
-        String with = brace < 0
-                ? ""
-                : " (" + shown.substring(brace + 2, shown.length() - 1).replace(": ", " = ") + ")";
         boolean alone = key.equals(VariantNames.POINT) || VariantNames.isPolicy(key);
-        return Optional.ofNullable(names.getOrDefault(value, names.get(shown)))
-                .or(() -> Optional.ofNullable(names.get(name))
-                        .or(() -> declared(key + "=" + name))
-                        .map(title -> title + with))
-                .or(() -> Optional.of(shown).filter(some -> alone));
+ return VariantWords.title(options, names, key, value).or(() -> Optional.of(VariantNames.shown(value)).filter(some -> alone));
     }
 
     /** Among several settings a word has no key, to keep names short: {@code Raft, lease}. */

@@ -103,7 +103,7 @@ record Graph(String row, String title, String unit, List<Query> queries) {
                             "{{workload}}/{{container}}")),
             of(
                     "Containers",
-                    "Containers that lack processor time",
+                    "Containers that lack CPU time",
                     "short",
                     rate(Metric.CPU_THROTTLED_TIME, "{{workload}}/{{container}} throttled"),
                     rate(Metric.CPU_WAIT, "{{workload}}/{{container}} waiting for a core")),

@@ -98,7 +98,7 @@ public final class ShardMeasures {
         private Measure declare(String name, String which, String machine) {
             String about = switch (this) {
                 case LOAD -> "Operations answered per second by ";
-                case BUSY -> "Utilisation of the fullest resource (cores, disk or network card) of ";
+                case BUSY -> "Utilisation of the fullest resource (cores, disk or network interface) of ";
                 default -> "Number of shards led by ";
             };
             return new Measure(

@@ -27,7 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class ResultJson {
     static final String INTERVAL = "Lower and upper end.";
-    static final String CLOCK = "Processor time, or wall time.";
+    static final String CLOCK = "CPU time, or wall time.";
 
     private static final JsonMapper MAPPER = JsonMapper.builder()
             .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)

@@ -125,7 +125,7 @@ final class DockerProcess implements FleetProcess {
     @Override
     public void limitProcessors(double processors) {
         command(
-                "limit the processors of",
+                "limit the CPUs of",
                 () -> limited(processors, PERIOD_MICROS).exec());
     }
 
@@ -133,7 +133,7 @@ final class DockerProcess implements FleetProcess {
     public void allow(CpuAllowance allowance) {
         String cores = allowance.cores().stream().map(String::valueOf).collect(Collectors.joining(","));
         command(
-                "set the processors of",
+                "set the CPUs of",
                 () -> limited(allowance.limit(), allowance.periodNanos() / 1_000)
                         .withCpuShares(allowance.shares())
                         .withCpusetCpus(cores)

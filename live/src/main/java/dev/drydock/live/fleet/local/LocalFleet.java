@@ -68,7 +68,7 @@ public final class LocalFleet implements ProcessFleet {
                 List.of(
                         new Feature(Kind.PAUSE, signals, signals ? "by SIGSTOP" : "requires the shell 'sh'"),
                         cannot(Kind.DISCONNECT, "processes share the machine's network"),
-                        cannot(Kind.PROCESSOR_LIMIT, "processes share the machine's processors"),
+                        cannot(Kind.PROCESSOR_LIMIT, "processes share the machine's CPUs"),
                         cannot(Kind.MEMORY_LIMIT, "only the heap is limited"),
                         cannot(Kind.DISK_THROTTLE, "processes share the machine's disk"),
                         new Feature(Kind.INTERNAL_NETWORK, true, "loopback"),

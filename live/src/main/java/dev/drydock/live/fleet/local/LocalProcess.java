@@ -160,7 +160,7 @@ final class LocalProcess implements FleetProcess {
 
     @Override
     public void limitProcessors(double processors) {
-        throw new FleetException("the processors of a local process cannot be limited; use containers");
+        throw new FleetException("the CPUs of a local process cannot be limited; use containers");
     }
 
     @Override

@@ -88,7 +88,7 @@ final class NodeKeys {
                         "cpu",
                         OptionKeys.of(CpuSpec.class),
                         CpuSpec.INSTANT,
-                        "Each node's processor. Default: everything takes no time.",
+                        "Each node's CPU. Default: everything takes no time.",
                         Nodes::cpu)
                 .key("clock", CLOCK, ClockSpec.TRUE, "Each node's clock.", Nodes::clock)
                 .build(map -> nodes(map, protocols));

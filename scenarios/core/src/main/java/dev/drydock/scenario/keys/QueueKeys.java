@@ -70,7 +70,7 @@ final class QueueKeys {
                 .optional(
                         "work",
                         DISTRIBUTION,
-                        "How long a core of speed 1 works on a message; in a container, all of it is processor time. Default: exponential with mean 10ms, or as recorded in the trace"
+                        "How long a core of speed 1 works on a message; in a container, all of it is CPU time. Default: exponential with mean 10ms, or as recorded in the trace"
                                 + " of publish.",
                         "{ exponential: 10ms }",
                         Consumers::work)

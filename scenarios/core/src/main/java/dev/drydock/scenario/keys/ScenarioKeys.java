@@ -250,7 +250,7 @@ public final class ScenarioKeys {
                 .optional(
                         "live",
                         deferred(() -> OptionKeys.of(ContainerLimits.class)),
-                        "Resources of each container of a live run; ignored in simulations. Default: all processors,"
+                        "Resources of each container of a live run; ignored in simulations. Default: all CPUs,"
                                 + " 512 MiB.",
                         "{ cpu: 0.5, memory: 256MiB }",
                         Scenario::live)

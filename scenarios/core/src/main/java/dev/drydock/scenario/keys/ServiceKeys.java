@@ -88,7 +88,7 @@ final class ServiceKeys {
                 .optional(
                         "work",
                         DISTRIBUTION,
-                        "How long a core of speed 1 works on a request. In a container all of it is processor time; put waiting under calls."
+                        "How long a core of speed 1 works on a request. In a container all of it is CPU time; put waiting under calls."
                                 + " Default: exponential with mean 10ms, or as"
                                 + " recorded in the trace of the arrivals.",
                         "{ exponential: 10ms }",

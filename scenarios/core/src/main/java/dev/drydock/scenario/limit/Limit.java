@@ -27,7 +27,7 @@ public enum Limit {
             "`abd` is an example: a register without compare-and-set, batching or resends. It does not perform like a real store.",
             GroupConditions::measuresAbd),
     @ShownIf(
-            "a service without `calls` is short of processor time, with 50 ms of `work` or more, at least 8 threads and 4 for each core")
+            "a service without `calls` is short of CPU time, with 50 ms of `work` or more, at least 8 threads and 4 for each core")
     ALL_WORK_COMPUTES(
             PROCESSORS,
             "The model treats all of `work` as CPU time. If part of it is waiting, a real container needs less CPU; put that part under `calls`.",

@@ -27,10 +27,10 @@ public record ListedLimit(Topic topic, String text) {
                     "Unused quota is lost at the end of its period: there is no `cpu.max.burst`. No container is pinned to cores."),
             new ListedLimit(
                     PROCESSORS,
-                    "Starting, probes and `servers.pauses` use no processor time, so `start` and `ready` take as long under any limit. A real runtime starts slowly under a small limit, and its garbage collector uses up quota."),
+                    "Starting, probes and `servers.pauses` use no CPU time, so `start` and `ready` take as long under any limit. A real runtime starts slowly under a small limit, and its garbage collector uses up quota."),
             new ListedLimit(
                     PROCESSORS,
-                    "The kernel, the kubelet and the network use no processor time. Give them a workload with `idleCpu`, or the machines fewer cores."),
+                    "The kernel, the kubelet and the network use no CPU time. Give them a workload with `idleCpu`, or the machines fewer cores."),
             new ListedLimit(
                     PROCESSORS,
                     "`idleCpu` is even over time, and what a container does not get of it is not made up later."),
@@ -100,7 +100,7 @@ public record ListedLimit(Topic topic, String text) {
                     "Containers register themselves, and always deregister on the stop signal. Nothing copies the orchestrator's readiness to the registry, as consul-k8s does."),
             new ListedLimit(
                     DISCOVERY,
-                    "Heartbeats and Consul's agents need no processor time. The agent of a machine with containers is no container itself, so drains and updates leave it alone."),
+                    "Heartbeats and Consul's agents need no CPU time. The agent of a machine with containers is no container itself, so drains and updates leave it alone."),
             new ListedLimit(
                     DISCOVERY, "ZooKeeper's nodes run Raft, not Zab. There are no observers and no read-only mode."),
             new ListedLimit(DISCOVERY, "etcd takes no checkpoints of long leases."),

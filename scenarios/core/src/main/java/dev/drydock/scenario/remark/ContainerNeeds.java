@@ -33,7 +33,7 @@ final class ContainerNeeds implements RemarkRule {
 
     private static final String NO_WORK =
             "it only affects services and the nodes.cpu of a group, and neither is in containers";
-    private static final String IDLE_NODES = "its nodes take no processor time";
+    private static final String IDLE_NODES = "its nodes take no CPU time";
     private static final String ADD_WORK = "set nodes.cpu.perRequest, such as 100us";
     private static final String ADD_CHECK = "add health, or probes.readiness under kubernetes";
     private static final String PROBES = "probes.startup probes.readiness probes.liveness";

@@ -48,7 +48,7 @@ final class ShardNeeds implements RemarkRule {
                     ofMachines("bandwidth"),
                     cluster -> false,
                     "it is for pulling images",
-                    "limit each machine's network card with network.bandwidth"),
+                    "limit each machine's network interface with network.bandwidth"),
             Need.of(
                     ofMachines("speed"),
                     cluster ->

@@ -55,7 +55,7 @@ final class Watchdog {
                     new Ending(
                             Turn.Kind.LOOPED,
                             "used " + seconds()
-                                    + " of processor time without waiting. Virtual time passes only while all threads wait, so a loop must sleep or block"));
+                                    + " of CPU time without waiting. Virtual time passes only while all threads wait, so a loop must sleep or block"));
         }
     }
 

@@ -51,7 +51,7 @@ final class CpuLaw {
     void work(Container container, double neededNanos, double usedNanos) {
         if (isFirstExcess(neededNanos, usedNanos)) {
             broken = named(container) + " completed work that needs " + TimeText.rounded(neededNanos)
-                    + " of processor time, but was given " + TimeText.rounded(usedNanos);
+                    + " of CPU time, but was given " + TimeText.rounded(usedNanos);
         }
     }
 
@@ -64,7 +64,7 @@ final class CpuLaw {
     }
 
     private static String used(double nanos, long spanNanos) {
-        return " used " + TimeText.rounded(nanos) + " of processor time in " + TimeText.rounded((double) spanNanos);
+        return " used " + TimeText.rounded(nanos) + " of CPU time in " + TimeText.rounded((double) spanNanos);
     }
 
     Verdict verdict(long containers) {

@@ -106,14 +106,14 @@ public final class CapacityLaw {
                                 : Verdict.held(
                                         Checks.CAPACITY,
                                         new Evidence(checked, "resource"),
-                                        "no processor, card, link or disk did more than it can (%s)"));
+                                        "no CPU, card, link or disk did more than it can (%s)"));
     }
 
     private void checkNode(ClusterSpec spec, SimNode<?, ?> node, Network network, double nanos) {
         Disk disk = node.disk();
         if (spec.cpu().takesTime()) {
             check(
-                    "the processor of " + node.name(),
+                    "the CPU of " + node.name(),
                     node.work().neededNanos(spec.cpu(), disk.syncs()),
                     node.work().busyNanos(),
                     nanos);

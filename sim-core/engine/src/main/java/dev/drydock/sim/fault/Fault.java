@@ -316,7 +316,7 @@ public sealed interface Fault {
     }
 
     record Slow(
-            @About(value = "Slows processors.", key = "slow", example = "n2")
+            @About(value = "Slows CPUs.", key = "slow", example = "n2")
             NodeSelector nodes,
 
             @About(value = "How many times slower.", byDefault = "10") @Range(min = 1, max = SLOWEST)

@@ -26,7 +26,7 @@ public record NetworkSpec(
 
         @About(
                 value =
-                        "Outgoing bandwidth of each node's network card, shared equally by the links that have something to send. Default: unlimited.",
+                        "Outgoing bandwidth of each node's network interface, shared equally by the links that have something to send. Default: unlimited.",
                 key = "bandwidth",
                 example = "1Gb/s",
                 unit = Unit.BITS_PER_SECOND)

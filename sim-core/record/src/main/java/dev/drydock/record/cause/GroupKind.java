@@ -13,7 +13,7 @@ public enum GroupKind implements CauseKind {
     NO_CONNECTED_MAJORITY(
             "no-connected-majority",
             "operations without a connected majority|no connected majority",
-            "a partition left no node connected to a majority|in a partition without a majority",
+            "a partition left no connected majority|in a partition without a majority",
             "faults"),
     NO_QUORUM(
             "no-quorum",
@@ -58,7 +58,7 @@ public enum GroupKind implements CauseKind {
     DISRUPTED(
             "leader-disrupted",
             "operations under disrupted leaders|disrupted leaders",
-            "a node that had lost touch with the leader deposed it|in elections forced by a node that had lost touch",
+            "a disconnected node deposed the leader|in elections forced by a disconnected node",
             ""),
     HANDOVER(
             "handover",
@@ -233,7 +233,7 @@ public enum GroupKind implements CauseKind {
     CLIENT_NETWORK(
             "client-network",
             "operations in the network|network to the client",
-            "the response was still in flight|in the network between client and node",
+            "the response was still in flight|in transit between client and node",
             ""),
     UNCONTROLLED(
             "uncontrolled",

@@ -138,7 +138,7 @@ public enum MessageKind implements CauseKind {
     RUNS_AGAIN("jobs of up to {longest} timed out{how often}", "consumer_timeout: {time}"),
     UP_TO_LIMIT(" repeatedly, up to the `delivery-limit`", ""),
     FOR_EVER(" on every attempt", ""),
-    NACK_UNCOUNTED(", and in RabbitMQ 4.3 a nack does not count towards `delivery-limit`", "nack: true"),
+    NACK_UNCOUNTED(", and RabbitMQ 4.3 does not count nacks towards `delivery-limit`", "nack: true"),
     RETURNS(", and a {type} queue requeues it forever", "delivery-limit: not set"),
     WHILE_UNACKNOWLEDGED(" while messages were unacknowledged", ""),
     PREFETCHED_TOO(", and all prefetched messages reached the `delivery-limit`", ""),

@@ -271,7 +271,7 @@ public enum RequestKind implements CauseKind {
     KEPT_OUT(", while {server:server}, up since {time}, was still kept out by `{key}`", "{key}"),
     MOSTLY_IDLE(", although it was only {share} busy", "{limit}"),
     UNEVEN(", where one server was {most} busy and the average was {mean}", "{key}"),
-    BESIDE_IDLE(", often while one of its servers was idle", "{key}"),
+    BESIDE_IDLE(", often while a server sat idle", "{key}"),
     UNUSED(", while {unused} of its {all} servers got no request", "balancer.policy"),
     SUBSETS(", where subsets reach only {reached} of {all} servers", "size"),
     UNCONNECTED(", while {servers:working server} had no connection", "connections.maxAge"),

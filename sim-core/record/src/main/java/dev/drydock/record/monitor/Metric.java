@@ -33,7 +33,7 @@ public enum Metric {
     PROBE_RESTARTS("drydock_probe_restarts", Type.COUNTER, "Restarts of containers by probes"),
 
     // cAdvisor's names. As there, only containers with a CPU limit have the last three.
-    CPU_USAGE("container_cpu_usage_seconds", Type.COUNTER, "Processor time that containers have used"),
+    CPU_USAGE("container_cpu_usage_seconds", Type.COUNTER, "CPU time that containers have used"),
     CPU_PERIODS("container_cpu_cfs_periods", Type.COUNTER, "Periods of a CPU limit in which containers were active"),
     CPU_THROTTLED_PERIODS(
             "container_cpu_cfs_throttled_periods", Type.COUNTER, "Periods in which containers used up their quota"),

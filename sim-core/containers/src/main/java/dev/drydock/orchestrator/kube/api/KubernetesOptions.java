@@ -68,7 +68,7 @@ public record KubernetesOptions(
         @Range(min = 0, below = 1)
         double autoscalerTolerance,
 
-        @About("time after the start of a pod in which its processor use only counts while it is ready"
+        @About("time after the start of a pod in which its CPU use only counts while it is ready"
                 + " (--horizontal-pod-autoscaler-cpu-initialization-period)")
         @Range(min = 0, max = 86_400e9)
         Duration cpuInitialisation,

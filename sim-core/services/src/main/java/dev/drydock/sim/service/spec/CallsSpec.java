@@ -13,7 +13,7 @@ public record CallsSpec(
 
         @About(
                 value =
-                        "Whether a thread (one of cores) waits for the answers of calls instead of taking other requests. Waiting uses no processor time.",
+                        "Whether a thread (one of cores) waits for the answers of calls instead of taking other requests. Waiting uses no CPU time.",
                 byDefault = "false")
         boolean holdsCore) {
     /** No calls. */
