@@ -63,3 +63,12 @@ sweep:
       epaxos: { thrifty: true, checkpointEvery: 5, maxRetained: 0 }
       disk: { write: 50us, sync: { lognormal: { median: 1ms, p99: 8ms } } }
       clock: { offset: -100ms..100ms, drift: -100ppm..100ppm }
+figures:
+  names:
+    raft with leases: Raft leases
+    raft with ranked elections: ranked Raft elections
+    multi-paxos with leases: Multi-Paxos leases
+    multi-paxos in a grid: Multi-Paxos grid quorums
+    synod: Synod
+    fast-paxos: Fast Paxos
+    epaxos: EPaxos

@@ -1,5 +1,6 @@
 package dev.drydock.report.answer;
 
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.report.comparison.RankingAnswer;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.Cause;
@@ -81,13 +82,13 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
                 .filter(other -> leads(other.variant()))
                 .map(other -> cut(other.variant(), "those from " + amount(cause.amount(), cause), amount(other.amount(), cause)));
         Optional<String> relief = blame.relief().filter(any -> winner.isEmpty())
-                .map(other -> against(blame.variant(), other.variant()) + CauseWords.title(cause) + " fell from "
+                .map(other -> switching(blame.variant(), other.variant()) + CauseWords.title(cause) + " from "
                         + amount(cause.amount(), cause) + " to " + amount(other.amount(), cause));
         // Too few replicas are only a symptom if something kept the autoscaler from adding more.
         return Stream.of(
                         Stream.of((followsItsVariants() || isOnlyCase() ? "" : where) + opening + held.orElse(reason(cause.cause())) + winner.orElse("")),
                         held
-                                .map(any -> "with too few replicas, "
+                                .map(any -> "while there were too few replicas, "
                                         + (cause.fate() == Fate.HAPPENED ? "" : what(cause) + " because ")
                                         + reason(cause.cause()))
                                 .stream(),
@@ -164,7 +165,7 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
                         + HeldAutoscaler.beside(cause, delay.variant())
                                 .map(held -> ", and " + obstacle(held)).orElse("")
 + winner.map(other -> cut(other.variant(), "that", time(other.nanos()))).orElse("")), delay.relief().filter(any -> winner.isEmpty()).stream()
-                        .map(other -> against(delay.variant(), other.variant()) + "the time attributed to " + Words.quoted(cause.title()) + " fell from " + Quantities.time(delay.nanos()) + " to "
+                        .map(other -> switching(delay.variant(), other.variant()) + "the " + Words.quoted(cause.title()) + " time from " + Quantities.time(delay.nanos()) + " to "
                                 + time(other.nanos())));
     }
 
@@ -187,9 +188,8 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
                 .toList();
         return delay.time().ofOutage() && parts.size() > 1
                 ? Stream.of((run.variants().size() == 1 ? "" : new SettingWords(run).with(List.of(delay.variant())))
-                        + (delay.variant().trialsDone() > 1 ? "on average, " : "") + "the "
-                        + (Variants.isBehindService(run, delay.time().of()) ? "group's " : "") + "outage had these parts: "
-                        + String.join(", ", parts))
+                        + "the " + (Variants.isBehindService(run, delay.time().of()) ? "group's " : "") + (delay.variant().trialsDone() > 1 ? "average " : "") + "outage breaks down into "
+                        + ListText.of(parts, "and"))
                 : Stream.empty();
     }
 
@@ -201,6 +201,10 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
             case MEDIAN -> "typical " + things;
             default -> "slow " + things;
         };
+    }
+
+    private String switching(VariantRecord from, VariantRecord to) {
+        return "switching to " + new SettingWords(run).of(to, Variants.changed(from, to)) + " cut ";
     }
 
     /** Begins a clause about another variant with the settings in which it differs. */

@@ -1,5 +1,6 @@
 package dev.drydock.report.answer;
 
+import dev.drydock.report.wording.Means;
 import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
@@ -143,19 +144,19 @@ final class SweepAnswer {
     }
 
     private String values(List<Result> results) {
-        String subject = MeasureWords.subject(run, measure);
+        String was = "the " + Words.phrase(measure) + (Means.needsSaying(run, measure) ? " averaged " : " was ");
         if (results.size() <= (VariantNames.keys(run).size() == 1 ? MOST_LISTED : 2)) {
-            return subject + " was " + ListText.of(stated(results), "and");
+            return was + ListText.of(stated(results), "and");
         }
         // "The power of two choices" asks for that variant, wherever it ranks.
         List<Result> titled = results.subList(1, results.size() - 1).stream()
                 .filter(result -> Titles.names(run.title(), words.of(result.variants())))
                 .toList();
         if (titled.size() == 1) {
-            return subject + " was "
+            return was
                     + ListText.of(stated(List.of(results.getFirst(), titled.getFirst(), results.getLast())), "and");
         }
-        return subject + " ranged from " + String.join(" to ", stated(List.of(results.getFirst(), results.getLast())));
+        return MeasureWords.subject(run, measure) + " ranged from " + String.join(" to ", stated(List.of(results.getFirst(), results.getLast())));
     }
 
     private List<String> stated(List<Result> results) {

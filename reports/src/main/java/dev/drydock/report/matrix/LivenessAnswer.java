@@ -19,11 +19,11 @@ public final class LivenessAnswer {
                 ? "Based on one trial per case, the group"
                 : "The group";
         return recovered.size() == all
-                ? group + " recovers in all " + all + " cases."
-                : group + " recovers in " + recovered.size() + " of " + all + " cases"
+                ? group + " recovered in all " + all + " cases."
+                : group + " recovered in " + recovered.size() + " of " + all + " cases"
                         + new SettingWords(run)
                                 .sufficient(recovered)
-                                .map(settings -> "; it always recovers with " + settings + ".")
+                                .map(settings -> "; it always recovered with " + settings + ".")
                                 .orElse(".");
     }
 }

@@ -47,7 +47,7 @@ public final class SettingWords {
         return distinctive(some).filter(all -> all.size() == 1 && all.getFirst().values().size() == 1).isPresent();
     }
 
-    /** Returns the words for several sets. If the run sweeps one key, only the first has it. */
+    /** Returns the words for several sets. If the run sweeps one key, later values leave it out, unless they have no unit. */
     public List<String> ofEach(List<List<VariantRecord>> sets) {
         boolean oneKey = VariantNames.keys(run).size() == 1;
         return IntStream.range(0, sets.size())
@@ -141,10 +141,14 @@ public final class SettingWords {
         return settings.stream()
                 .map(each -> ListText.of(
                         IntStream.range(0, each.values().size())
-                                .mapToObj(i -> name(each.key(), each.values().get(i), withKeys && i == 0))
+                                .mapToObj(i -> name(each.key(), each.values().get(i), i == 0 && (withKeys || isBare(each.values().get(i)))))
                                 .toList(),
                         "or"))
                 .collect(Collectors.joining(" and "));
+    }
+
+    private static boolean isBare(String value) {
+        return withoutRemark(value).matches("[\\d.]+|true|false");
     }
 
     private String name(String key, String value, boolean withKey) {

@@ -1,5 +1,7 @@
 package dev.drydock.cli;
 
+import dev.drydock.report.wording.SettingWords;
+import java.util.regex.Pattern;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.cli.given.Library;
@@ -100,7 +102,7 @@ class IncidentsTest {
         assertThat(Answer.selection(run).cause()).isPresent();
         assertThat(Answer.to(run, Optional.empty()).rest())
                 .as("that the cure removes the cause")
-                .anyMatch(sentence -> sentence.matches("With [^,]*\\(cure\\), .* falls? from .*"));
+                .anyMatch(sentence -> sentence.matches(Pattern.quote("Switching to " + new SettingWords(run).of(List.of(run.variants().getLast()))) + " cut .* from .*"));
         assertThat(run.variants().stream()
                         .flatMap(variant -> variant.trials().stream())
                         .mapToLong(TrialRecord::events)

@@ -72,12 +72,12 @@ public enum GroupKind implements CauseKind {
             "operator"),
     FINDING(
             "finding-node",
-            "operations before a node was found|finding a node that answers",
+            "operations before a node was found|finding a responsive node",
             "clients had not found a node that answers|waiting for clients to try another node",
             "workload.timeout: {timeout}"),
     FIRST_ANSWER(
             "first-answer",
-            "operations behind the backlog|backlog and first answer",
+            "operations behind the backlog|backlog and first reply",
             "the backlog of an outage came first|on the backlog and the first answer",
             ""),
     AVOIDED(
@@ -222,8 +222,8 @@ public enum GroupKind implements CauseKind {
             CauseTrait.STORM),
     SNAPSHOT_LOOP(
             "snapshot-loop",
-            "snapshots in a loop",
-            "a follower was in a snapshot loop, falling behind again during each transfer",
+            "repeated snapshots",
+            "a follower was stuck in a snapshot loop, never catching up with the log",
             ""),
     REPLICATION(
             "replication",

@@ -6,32 +6,32 @@ import java.util.List;
 @SuppressWarnings("ImmutableEnumChecker") // The list in a row cannot be modified.
 public enum ReplicaKind implements CauseKind {
     // What became of the requests.
-    ARRIVING("{state}", "requests to {state} {pod}s", "they went to {pod}s of `{workload}` that {state}", ""),
+    ARRIVING("{state}", "requests to {state} {pod}s", "they went to `{workload}` {pod}s that {state}", ""),
     ACCEPTED(
             "in-progress-{state}",
             "requests lost in {state} {pod}s",
-            "they were at {pod}s of `{workload}` that {state}",
+            "they were at `{workload}` {pod}s that {state}",
             ""),
     AFTER_GRACE(
             "killed-after-grace",
             "requests lost in killed {pod}s",
-            "{pod}s of `{workload}` were killed before finishing them",
+            "`{workload}` {pod}s were killed before finishing them",
             "grace: {time}"),
-    ABSENT("none-ready-{state}", "requests while all {pod}s were {state}", "all {pod}s of `{workload}` {state}", ""),
+    ABSENT("none-ready-{state}", "errors while all {pod}s were {state}", "all `{workload}` {pod}s {state}", ""),
     UNSCHEDULED(
             "none-ready-unscheduled",
-            "requests while all {pod}s were pending",
-            "no {pod} of `{workload}` could be scheduled",
+            "errors while all {pod}s were pending",
+            "no `{workload}` {pod} could be scheduled",
             "machines"),
     NOT_LISTED_YET(
             "not-listed-yet",
             "requests before {pod}s of {workload} were listed",
-            "{registry} did not list working {pod}s of `{workload}` {until}",
+            "{registry} did not list working `{workload}` {pod}s {until}",
             ""),
     REPLACED(
             "replaced-before-listed",
             "requests before new {pod}s of {workload} were listed",
-            "old {pod}s of `{workload}` left before {registry} listed the new ones",
+            "old `{workload}` {pod}s left before {registry} listed the new ones",
             ""),
 
     // The state of the replicas. Its title is an adjective.

@@ -206,32 +206,32 @@ public enum RequestKind implements CauseKind {
     FROZEN(
             "{service}-frozen",
             "frozen servers of {service}|at frozen servers of {service}",
-            "on {servers:frozen server} of `{service}`",
+            "at {servers:frozen server} of `{service}`",
             ""),
     PAUSING(
             "{service}-pausing",
             "pausing servers of {service}|at pausing servers of {service}",
-            "on {servers:server} of `{service}` during and after pauses",
+            "at {servers:server} of `{service}` during and after pauses",
             "servers.pauses"),
     SLOWED(
             "{service}-slowed",
             "slowed servers of {service}|at slowed servers of {service}",
-            "on {servers:server} of `{service}`, which a fault had slowed",
+            "at {servers:server} of `{service}`, which a fault had slowed",
             "balancer.policy"),
     WARMING(
             "{service}-warming",
             "warming servers of {service}|at warming servers of {service}",
-            "on {servers:server} of `{service}` during warm-up",
+            "at {servers:server} of `{service}` during warm-up",
             "servers.warmup"),
     UNSTEADY(
             "{service}-unsteady",
             "unsteady servers of {service}|at unsteady servers of {service}",
-            "on {servers:server} of `{service}`, whose speed varies",
+            "at {servers:variable-speed server} of `{service}`",
             "balancer.policy"),
     SLOWER(
             "{service}-slower",
             "slower servers of {service}|at slower servers of {service}",
-            "on {servers:slower server} of `{service}`",
+            "at {servers:slower server} of `{service}`",
             "balancer.policy"),
 
     // What only live runs record, where they cannot see more.
