@@ -1,5 +1,6 @@
 package dev.drydock.report;
 
+import dev.drydock.record.Measures;
 import dev.drydock.record.Block;
 import dev.drydock.record.Cell;
 import dev.drydock.record.Column;
@@ -73,7 +74,7 @@ record SearchSection(boolean ofPoints) implements SectionProvider {
                 String estimate = boundary.estimate().text();
                 rows.add(List.of(
                         label,
-                        Cell.of(boundary.limitsFromAbove() ? "up to " + estimate : "from " + estimate + " on")
+                        Cell.of(boundary.limitsFromAbove() ? "up to " + estimate : estimate + " and above")
                                 .withMark(),
                         Cell.of("met at " + boundary.meets().text() + ", broken at "
                                 + boundary.breaks().text())));
@@ -98,7 +99,7 @@ record SearchSection(boolean ofPoints) implements SectionProvider {
         List<Measure> measures = MeasureOrder.searched(words.run());
         List<Column> columns = new ArrayList<>(List.of(Column.numberOf(
                 VariantNames.shortKey(words.run(), words.run().search().key()))));
-        measures.forEach(measure -> columns.add(Column.numberOf(measure.name())));
+        measures.forEach(measure -> columns.add(Column.numberOf(Measures.suggested(measure.name()))));
         columns.addAll(List.of(Column.number("trials"), Column.text("condition")));
         List<List<Cell>> rows = new ArrayList<>();
         for (Point point : series.points()) {
@@ -122,8 +123,8 @@ record SearchSection(boolean ofPoints) implements SectionProvider {
         List<String> notes = new ArrayList<>();
         if (!MeasureOrder.searched(words.run()).isEmpty()) {
             notes.add("Means with " + Quantities.percent(run.search().confidence())
-                    + " confidence intervals. Met and broken are decided by wider ones, which correct for repeated testing,"
-                    + " after at most " + Quantities.count((long) run.search().maxTrials()) + " trials.");
+                    + " confidence intervals. The verdicts use wider intervals, to correct for repeated"
+ + " testing, and at most " + Quantities.count((long) run.search().maxTrials()) + " trials.");
         }
         if (words.needsAllTrials()) {
             notes.add(

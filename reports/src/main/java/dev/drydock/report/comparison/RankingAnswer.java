@@ -139,7 +139,7 @@ public final class RankingAnswer {
                         + Quantities.range(
                                         rows.getFirst().lost(), rows.getLast().lost(), Measure.Unit.SHARE)
                                 .replace("–", "to")
-                        + " of the " + things;
+                        + " of " + things;
             case NO_STEADY_STATE -> "never reached a steady state";
             case LEAVES_UNFINISHED ->
                 (one ? "only looks" : "only look") + " better: most of the " + things

@@ -77,7 +77,7 @@ public enum GroupKind implements CauseKind {
             "workload.timeout: {timeout}"),
     FIRST_ANSWER(
             "first-answer",
-            "operations behind the backlog|backlog and first reply",
+            "operations behind the backlog|backlog until the first reply",
             "the backlog of an outage came first|on the backlog and the first answer",
             ""),
     AVOIDED(

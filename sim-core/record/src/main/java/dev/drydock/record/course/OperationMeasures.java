@@ -71,7 +71,7 @@ public final class OperationMeasures {
     private static Measure lostMeasure(String kind, String what) {
         return Measure.share(
                         lostOf(kind),
-                        "Given-up " + what,
+                        "Abandoned " + what,
                         "Share of " + what + " that clients gave up without an answer.")
                 .phrased("share of abandoned " + what)
                 .stated("%s of " + what + PlaceMeasures.GIVEN_UP)
