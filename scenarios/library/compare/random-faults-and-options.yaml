@@ -1,10 +1,10 @@
 scenario: Random faults with the riskiest options
 about: >
-  Do the protocols keep their guarantees where their options meet? Each variant combines options whose rules depend on each
-  other: leases with transfers and snapshots, uneven quorums with thrifty leaders, and checkpoints every few commands. Faults
-  come more often than in random-faults, and are shorter, so that a node can restart within a lease. Clocks drift but do not
-  jump, because leases are safe only within their bound. Look at the verdicts: there should be no violation, and every trial
-  must make progress after the faults.
+  Do the protocols keep their guarantees when their options interact? Each variant combines options whose rules depend
+  on each other: leases with transfers and snapshots, uneven quorums with thrifty leaders, and checkpoints every few
+  commands. Faults come more often than in random-faults, and are shorter, so that a node can restart within a lease.
+  Clocks drift but do not jump, because leases are safe only within their clock error bound. Look at the verdicts: there
+  should be no violation, and every trial must make progress after the faults.
 seed: 3
 duration: 20s
 network: { latency: 1ms..10ms, ordered: false }

@@ -59,7 +59,7 @@ class IncidentsTest {
 
         assertThat(scenario.title()).doesNotContain("?").hasSizeLessThanOrEqualTo(70);
         assertThat(scenario.about().strip())
-                .endsWith("The loads and times are ours. Source: "
+                .endsWith("We chose the loads and timings. Source: "
                         + incident.link().orElseThrow());
         assertThat(Symptoms.ofLibrary().symptoms())
                 .anyMatch(symptom -> symptom.scenarios().contains(incident.shortName()));
