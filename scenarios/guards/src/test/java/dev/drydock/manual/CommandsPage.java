@@ -31,7 +31,7 @@ final class CommandsPage {
                 In a terminal, a result is shortened to fit the screen and ends with its answer; `--full` shows all of it. A
                 pipe or a file gets everything, and lines are wrapped there only if `COLUMNS` is set. Data is never
                 shortened: `--json`, `schema`, `completion`, the model from `calibrate`, `validate --print` and the events
-                from `replay`. Nor are errors, help, sessions of `play`, or the results of `bench`, which appear as they are
+                from `replay`. Neither are errors, help, `play` sessions or `bench` results, which appear as they are
                 measured.""");
         page.table(
                 List.of("command", "what it does"),

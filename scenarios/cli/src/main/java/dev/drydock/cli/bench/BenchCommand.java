@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "bench",
         preprocessor = BenchArguments.class,
-        header = "Run JMH benchmarks, and tell a slowdown from noise.",
+        header = "Run JMH benchmarks, and separate slowdowns from noise.",
         description = {
             "",
             "With --against, both builds run at the same time and alternate in 20 ms turns, so background load"

@@ -26,7 +26,10 @@ final class BoundOptions {
             description = "Send all writes and reads from a single client, one request at a time.")
     private Boolean oneClient;
 
-    @Option(names = "--cas", paramLabel = "N", description = "Maximum number of compare-and-sets. Each can expect the value of any other request.")
+    @Option(
+            names = "--cas",
+            paramLabel = "N",
+            description = "Maximum number of compare-and-sets. Each can compare against any other request's value.")
     private String cas;
 
     @Option(names = "--keys", paramLabel = "N", description = "Number of keys that requests choose from, up to 3.")
@@ -145,8 +148,8 @@ final class BoundOptions {
     @Option(
             names = "--law-memory",
             negatable = true,
-            description = "Include the history tracked by invariants in each state. Invariants cannot pass without"
-                    + " it. Default: on.")
+            description = "Include the history tracked by invariants in each state."
+                    + " Required for invariants to pass. Default: on.")
     private Boolean lawMemory;
 
     private String given(Bound bound) {

@@ -41,7 +41,8 @@ final class LiveRunOptions {
     @Option(
             names = "--simulated-trials",
             paramLabel = "N",
-            description = "Number of simulated trials. Default: the scenario's trial count, clamped to between 8 and 20.")
+            description = "Number of simulated trials. Default: the scenario's trial count,"
+                    + " but at least 8 and at most 20.")
     Integer simulatedTrials;
 
     @Mixin

@@ -95,7 +95,7 @@ public final class ImportCommand implements Callable<Integer> {
             names = "--only",
             paramLabel = "SERVICE",
             split = ",",
-            description = "Import only these services and any connected to them by calls.")
+            description = "Import only these services and those linked to them by calls.")
     private List<String> only = new ArrayList<>();
 
     @Option(names = "--json", description = "Print the result as JSON.")

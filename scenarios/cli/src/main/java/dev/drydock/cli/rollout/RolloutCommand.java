@@ -129,7 +129,7 @@ public final class RolloutCommand implements Callable<Integer> {
             description =
                     "Orchestrators to compare. The default is kubernetes for manifests, and kubernetes, swarm and"
                             + " compose for Compose files (only swarm with --live). When comparing old and new"
-                            + " files, it is every orchestrator that accepts them.")
+                            + " files, all orchestrators that accept them are used.")
     private String orchestrators;
 
     @Option(

@@ -48,7 +48,7 @@ import picocli.CommandLine.Spec;
             "  drydock replay runs/leader-crash-five-regions-42 --trial 3",
             "  # show two seconds of events on one node",
             "  drydock replay runs/my-42 --trial 3 --from 20s --until 22s --node n1",
-            "  # a scenario that was never run",
+            "  # replay a scenario without running it first",
             "  drydock replay my.yaml --seed 42 --trial 3"
         })
 public final class ReplayCommand implements Callable<Integer> {

@@ -26,7 +26,7 @@ final class SearchOptions {
             names = "--over",
             paramLabel = "KEY[=FROM..TO]",
             description =
-                    "Setting to vary for --find. The default range is that of its sweep, if any, or from 1/32 to 32"
+                    "Setting to vary for --find. The default range is its sweep range, if any, or else 1/32 to 32"
                             + " times its current value.")
     private String over;
 
