@@ -1,5 +1,6 @@
 package dev.drydock.report;
 
+import java.util.function.UnaryOperator;
 import dev.drydock.record.Measures;
 import dev.drydock.record.Block;
 import dev.drydock.record.Cell;
@@ -28,7 +29,16 @@ import java.util.List;
  * @param ofPoints true for the points of several series, which come after the curves; false for their boundaries, or the
  *     points of the only series
  */
-record SearchSection(boolean ofPoints) implements SectionProvider {
+record SearchSection(boolean ofPoints, UnaryOperator<String> heading) implements SectionProvider {
+    SearchSection(boolean ofPoints) {
+        this(ofPoints, Measures::suggested);
+    }
+
+    /** JSON keeps the released names of measures. */
+    SearchSection forJson() {
+        return new SearchSection(ofPoints, name -> name);
+    }
+
     @Override
     public String name() {
         return ofPoints ? "search-points" : "search";
@@ -95,11 +105,11 @@ record SearchSection(boolean ofPoints) implements SectionProvider {
         };
     }
 
-    private static Block points(SearchWords words, Series series) {
+    private Block points(SearchWords words, Series series) {
         List<Measure> measures = MeasureOrder.searched(words.run());
         List<Column> columns = new ArrayList<>(List.of(Column.numberOf(
                 VariantNames.shortKey(words.run(), words.run().search().key()))));
-        measures.forEach(measure -> columns.add(Column.numberOf(Measures.suggested(measure.name()))));
+        measures.forEach(measure -> columns.add(Column.numberOf(heading.apply(measure.name()))));
         columns.addAll(List.of(Column.number("trials"), Column.text("condition")));
         List<List<Cell>> rows = new ArrayList<>();
         for (Point point : series.points()) {

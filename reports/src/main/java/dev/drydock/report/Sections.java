@@ -107,7 +107,7 @@ final class Sections {
 
     /** Returns those of JSON. */
     static List<SectionJson> ofJson(RunRecord run) {
-        return of(OWN.stream(), run).stream().map(SectionJson::of).toList();
+        return of(OWN.stream().map(own -> own instanceof SearchSection search ? search.forJson() : own), run).stream().map(SectionJson::of).toList();
     }
 
     /**
