@@ -7,7 +7,7 @@
 
   <groupId>dev.drydock</groupId>
   <artifactId>drydock</artifactId>
-  <version>0.5.0</version>
+  <version>0.6.0</version>
   <packaging>pom</packaging>
   <name>Drydock</name>
   <description>A consensus and load-balancing simulation and benchmark lab.</description>

@@ -10,7 +10,7 @@ spec:
       restartPolicy: Never
       containers:
         - name: drydock
-          image: drydock:0.5.0
+          image: drydock:0.6.0
           args: [run, my.yaml, --out, results, --merge, results]
           resources:
             limits: { cpu: 4, memory: 4Gi }

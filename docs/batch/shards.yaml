@@ -15,7 +15,7 @@ spec:
       restartPolicy: Never
       containers:
         - name: drydock
-          image: drydock:0.5.0
+          image: drydock:0.6.0
           args: [run, my.yaml, --out, results, --shard, $(INDEX)/8]
           env:
             - name: INDEX

@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.drydock</groupId>
     <artifactId>drydock-deterministic</artifactId>
-    <version>0.5.0</version>
+    <version>0.6.0</version>
     <relativePath>../deterministic/pom.xml</relativePath>
   </parent>
   <artifactId>drydock-engine</artifactId>

@@ -7,7 +7,7 @@
   <!-- Without a parent, whose versions of other libraries would otherwise come along. -->
   <groupId>dev.drydock</groupId>
   <artifactId>drydock-bom</artifactId>
-  <version>0.5.0</version>
+  <version>0.6.0</version>
   <packaging>pom</packaging>
   <name>Drydock: versions</name>
   <description>Import it into dependencyManagement, and Drydock's artifacts need no version.</description>
