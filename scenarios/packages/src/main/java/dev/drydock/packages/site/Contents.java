@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.commonmark.node.BulletList;
 import org.commonmark.node.Heading;
 import org.commonmark.node.Link;
@@ -13,11 +11,9 @@ import org.commonmark.node.Node;
 
 /**
  * The table of contents in {@value #SOURCE}. A heading with a list below it is a part, and the first link of each item is one
- * of its pages. A link whose text is a file name, such as {@code causes.md}, says where a former page has gone.
- *
- * @param formerNames for each such name, the link's destination
+ * of its pages.
  */
-record Contents(List<Part> parts, Map<String, String> formerNames) {
+record Contents(List<Part> parts) {
     static final String SOURCE = "docs/README.md";
     static final String START = "README.md";
     static final String CHANGELOG = "CHANGELOG.md";
@@ -44,13 +40,7 @@ record Contents(List<Part> parts, Map<String, String> formerNames) {
                                 .toList()));
             }
         }
-        Map<String, String> formerNames = new TreeMap<>();
-        for (Link link : Markdown.all(document, Link.class)) {
-            if (Markdown.text(link).matches("[a-z-]+\\.md")) {
-                formerNames.put(Markdown.text(link), link.getDestination());
-            }
-        }
-        return new Contents(parts, formerNames);
+        return new Contents(parts);
     }
 
     /** Returns the pages of all parts, in reading order. */

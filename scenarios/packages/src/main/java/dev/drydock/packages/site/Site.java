@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 
 /**
  * The manual as a folder of web pages. The folder links to nothing outside itself but the lab page and the Javadoc, so it can
@@ -74,12 +75,7 @@ public record Site(Path installation, String version, Path checkout) {
                 Files.writeString(copy, frame.around(Article.showing(installation, file.getKey(), labLinks)));
             }
         }
-        for (Map.Entry<String, String> former : contents.formerNames().entrySet()) {
-            Files.writeString(
-                    folder.resolve(Links.page("docs/" + former.getKey())),
-                    Frame.forwarding(
-                            links.address(Contents.SOURCE, former.getValue()).orElseThrow()));
-        }
+        writeRedirects(folder, links);
         Files.writeString(parent.resolve(ENTRANCE), entrance(FOLDER));
 
         // A page from a disk can load a script, but no JSON file.
@@ -91,6 +87,18 @@ public record Site(Path installation, String version, Path checkout) {
         Files.writeString(
                 folder.resolve(ThirdPartyList.FILE),
                 ThirdPartyList.of("Third-party software in Drydock's manual", "M", List.of(searchLibrary(checkout))));
+    }
+
+    private static void writeRedirects(Path folder, Links links) throws IOException {
+        Properties redirects = new Properties();
+        try (InputStream in = Site.class.getResourceAsStream("redirects.properties")) {
+            redirects.load(in);
+        }
+        for (String page : redirects.stringPropertyNames()) {
+            String address =
+                    links.address(Contents.SOURCE, redirects.getProperty(page)).orElseThrow();
+            Files.writeString(folder.resolve(Links.page("docs/" + page)), Frame.forwarding(address));
+        }
     }
 
     /** Describes the only third-party software in the site. */
