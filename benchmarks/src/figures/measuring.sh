@@ -33,13 +33,6 @@ program() {
   "$JAVA_HOME/bin/java" -Xmx4g -XX:+UseParallelGC -XX:MaxNewSize=170m ${options-} -cp "$jar" "dev.drydock.bench.$1" "${@:2}"
 }
 
-# printed COMMAND...: shows the output of a command as it is.
-printed() {
-  echo '```'
-  "$@"
-  echo '```'
-}
-
 # timed ARGUMENT...: runs a drydock command, which must pass, and prints [wall time, user time, system time, peak KiB].
 timed() {
   if ! /usr/bin/time -o "$work/time" -f '[%e, %U, %S, %M]' ./drydock "$@" >"$work/output" 2>&1; then
@@ -49,7 +42,7 @@ timed() {
   cat "$work/time"
 }
 
-# process_row TITLE TIMES ARGUMENT...: the medians of wall time, processor time and peak memory of a drydock command.
+# process_row TITLE TIMES ARGUMENT...: the medians of wall time, CPU time and peak memory of a drydock command.
 process_row() {
   local turn
   : >"$work/times"
@@ -66,7 +59,7 @@ run_row() {
 }
 
 process_heading() {
-  heading "$1" 'wall time, s' 'processor time, s' 'peak memory, MiB'
+  heading "$1" 'wall time, s' 'CPU time, s' 'peak memory, MiB'
 }
 
 # warm_trials SCENARIO...: with the launcher's pages and limits on inlining. Without those, the compiler outlasts the warm-up.

@@ -124,7 +124,7 @@ glomers_row() {
 table_glomers() {
   local busy=(--concurrency 2n --rate 1000) total=(--availability total) cut=(--nemesis partition)
   go build -o "$work/glomers" "$here/glomers.go"
-  heading exercise 'real length, s' 'wall time, s' 'processor time, s' 'peak memory, MiB'
+  heading exercise 'real length, s' 'wall time, s' 'CPU time, s' 'peak memory, MiB'
   glomers_row 1 echo 1 10
   glomers_row 2 unique-ids 3 30 --rate 1000 "${total[@]}" "${cut[@]}"
   glomers_row 3a broadcast 1 20 --rate 10
@@ -198,14 +198,21 @@ table_kubernetes() {
 }
 
 table_schedulers() {
-  printed placements
-}
-
-placements() {
-  program placement.WorstFitRace 2000 4000 120
-  program placement.KubernetesFill
+  heading scheduler machines 'containers placed' seconds
+  {
+    program placement.WorstFitRace 2000 4000 120
+    program placement.KubernetesFill
+  } | jq -Rr "$formats"' gsub(","; "") | select(startswith("Ratio") | not)
+    | (capture("(?<name>.*?) +(?<machines>\\d+) machines (?<placed>\\d+) of .* in (?<time>\\S+) s") | .name += ", worst fit")
+      // (capture("(?<placed>\\d+) of .* on (?<machines>\\d+) machines in (?<time>\\S+) s") | .name = "Drydock, Kubernetes model")
+      // error("unexpected line: " + .)
+    | [.name, (.machines, .placed | grouped), (.time | tonumber | figure)] | row'
 }
 
 table_etcd() {
-  printed program live.EtcdRace folder=target clients=1,128 bytes=100 ways=DRYDOCK,ETCD_LEAN
+  heading system clients 'writes a second' 'relative to etcd' 'p50, ms' 'p99, ms' failures 'client CPU, µs' 'node CPU, µs'
+  program live.EtcdRace folder=target clients=1,128 bytes=100 ways=DRYDOCK,ETCD_LEAN | jq -Rr "$formats"'
+    select(test("^ *\\d")) | [gsub(","; "") | scan("\\S+")] as [$clients, $bytes, $way, $rate, $p50, $p99, $failures, $load, $nodes, $ratio]
+    | [{DRYDOCK: "Drydock", ETCD_LEAN: "etcd"}[$way], $clients, ($rate | grouped), $ratio, ($p50, $p99 | tonumber / 1000 | figure),
+      ($failures, $load, $nodes | grouped)] | row'
 }
