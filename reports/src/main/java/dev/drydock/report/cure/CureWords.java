@@ -235,7 +235,12 @@ public final class CureWords {
         return shift == null || value(shift, shift.before()).equals(value(shift, shift.after()))
                 ? ""
                 : moved(shift) + " to " + value(shift, shift.after())
-                        + (Means.needsSaying(run, shift.measure()) ? " on average" : "") + ", " + conjunction + " ";
+                        + (isMean(shift) ? " on average" : "") + ", " + conjunction + " ";
+    }
+
+    /** The reruns may vary even if the run's own trials did not. */
+    private boolean isMean(Cures.Shift shift) {
+        return Means.hidesMean(shift.measure()) && shift.after() > 0 && run.variants().get(found.variant()).trialsDone() > 1;
     }
 
     private static String moved(Cures.Shift shift) {

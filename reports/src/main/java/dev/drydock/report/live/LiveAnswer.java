@@ -31,7 +31,7 @@ public final class LiveAnswer {
     /** Returns the answer for a measure that has been chosen. */
     public static String of(RunRecord live, Finding.Explanation.Live found) {
         String where =
-                Circumstance.SYSTEM.of(live).map(system -> " with " + system).orElse(" live");
+                Circumstance.SYSTEM.of(live).map(system -> " with " + system).orElse(" in the live run");
         return "The " + sentence(found.first(), where)
                 + (found.first().status() == Status.OUTSIDE ? "" : but(LiveMeasure.of(live, found.comparison())))
                 + ranking(found.comparison());
@@ -43,10 +43,10 @@ public final class LiveAnswer {
                 .flatMap(key -> key.hasIntervals()
                         ? Stream.of(key)
                                 .filter(each -> each.status() == Status.OUTSIDE)
-                                .map(each -> sentence(each, " live"))
+                                .map(each -> sentence(each, " in the live run"))
                         : zeroInOne(key))
                 .findFirst()
-                .map(sentence -> " But the " + sentence)
+                .map(sentence -> " However, the " + sentence)
                 .orElse("");
     }
 

@@ -1,5 +1,6 @@
 package dev.drydock.report.pair;
 
+import dev.drydock.record.Measures;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Block;
 import dev.drydock.record.Cell;
@@ -195,7 +196,7 @@ public record ChangeText(
                 rows.stream()
                         .map(row -> List.of(
                                         Cell.of(row.variant()),
-                                        Cell.of(row.measure().measure()),
+                                        Cell.of(Measures.suggested(row.measure().measure())),
                                         Cell.of(row.measure().a(), row.measure().unit()),
                                         Cell.of(row.measure().b(), row.measure().unit()),
                                         Cell.of(PairSections.difference(row.measure())),

@@ -36,7 +36,7 @@ public record ProxyAdvice(
         String rest = change.lacking().isEmpty() ? "For " : lack(change) + " For the rest in ";
         String text = change.lines().isEmpty()
                 ? lack(change)
-                : rest + change.service() + ", write in " + change.proxy() + "'s file:";
+                : rest + Words.code(change.service()) + ", put this in the " + change.proxy() + " configuration:";
         return new ProxyAdvice(
                 change.service(),
                 change.proxy(),

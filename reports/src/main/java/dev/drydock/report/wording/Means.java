@@ -50,10 +50,14 @@ public final class Means {
                 || measure.name().matches(".*[.](max|min|longest|lag)");
     }
 
+    /** Returns true if the name of a measure would not suggest a mean over trials. */
+    public static boolean hidesMean(Measure measure) {
+        return isExtreme(measure) && !measure.name().endsWith(".mean");
+    }
+
     /** Returns true if a sentence about such a measure must say that its values are means over trials. */
     public static boolean needsSaying(RunRecord run, Measure measure) {
-        return isExtreme(measure)
-                && !measure.name().endsWith(".mean")
+        return hidesMean(measure)
                 && Variants.summaries(run, measure.name()).anyMatch(summary -> summary.min() < summary.max());
     }
 

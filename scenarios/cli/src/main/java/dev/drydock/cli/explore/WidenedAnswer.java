@@ -179,7 +179,7 @@ record WidenedAnswer(Subject<?, ?, ?> subject, Widened result, Duration time, Wa
                         "breaks " + world.violations().getFirst().failure().law() + " while clocks stand still")));
         List<String> missing = notMixed();
         if (!missing.isEmpty()) {
-            rows.add(new Answer.Row("not mixed", "no complete world has these together:"));
+            rows.add(new Answer.Row("not mixed", "no finished search combined these:"));
             missing.forEach(mixture -> rows.add(new Answer.Row("not mixed", "- " + mixture)));
             rows.add(new Answer.Row(
                     "not mixed",

@@ -179,7 +179,7 @@ public record RunResults(CommandSpec spec, boolean json, boolean quiet) {
         long simulatedNanos = runner.simulatedNanos();
         note(String.format(
                 Locale.ROOT,
-                "%.1f s for %.0f simulated seconds (%.0f per second), %s events",
+                "%.1f s for %,.0f simulated seconds (%,.0f per second), %s events",
                 wall,
                 simulatedNanos / 1e9,
                 simulatedNanos / 1e9 / wall,

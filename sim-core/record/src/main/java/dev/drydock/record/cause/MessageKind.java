@@ -122,7 +122,7 @@ public enum MessageKind implements CauseKind {
     TWO_ROUNDS(", and a partition needs two rebalances to move", "groupProtocol: classic"),
     STOPS_ALL(", and each rebalance stops all partitions", "assignor: {name}"),
     LONGEST_JOB(", and the rebalance waited for the longest job", "{key}: {value}"),
-    SESSION(", and its session had to expire", "sessionTimeout: {time}"),
+    SESSION(", and the group waited for the session timeout", "sessionTimeout: {time}"),
     STATIC_SESSION(", and its partitions waited for its return or expiry", "sessionTimeout: {time}"),
     UNCOMMITTED(" before offsets were committed", "{key}: {value}"),
     PRODUCER_DIED(", and their producer stopped", "outages"),

@@ -144,7 +144,7 @@ public final class QueueMeasures {
                                 "Out of order",
                                 "Number of Kafka's new messages that were handled later, and meanwhile overtaken by one with the same key."
                                         + UNTIL_DRAINED)
-                        .phrased("number of messages that were handled out of the order of their key")
+                        .phrased("number of messages handled out of key order")
                         .with(traits -> traits.ifZero("every key kept its order")),
                 Measure.count(
                                 FORWARDED,
