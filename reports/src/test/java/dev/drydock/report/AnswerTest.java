@@ -15,19 +15,15 @@ import org.junit.jupiter.api.Test;
 
 class AnswerTest {
     private static final String ANSWERS = """
-        compared: jsq has the lowest p99 latency: 49.4 ms (95 % CI 47.1 to 51.7 \
-        ms).
-        elections: On average, the time until the first leader was 272 ms with electionTimeout = 150ms..300ms, 291 ms with \
-        150ms..450ms and 373 ms with 150ms..155ms.
-        hostile: With variant 2, the p99 write latency was 245 ms on average (expected: less than 200 \
-        ms).
-        interrupted: With heartbeat = 50ms, preVote = true, the p99 write latency was 245 ms \
-        on average (expected: less than 200 ms), and likewise in 1 other variant.
+        compared: `jsq` had the lowest p99 latency: 49.4 ms (95 % CI 47.1–51.7 ms).
+        elections: The time until the first leader averaged 272 ms with `electionTimeout: 150ms..300ms`, 291 ms with `150ms..450ms` and 373 ms with `150ms..155ms`.
+        hostile: With `</script><script>alert(1)</script><img src=x onerror=alert(2)>"'&${x}: –`, the p99 write latency was 245 ms on average (expected: less than 200 ms).
+        interrupted: With `heartbeat: 50ms` and `preVote: true`, the p99 write latency was 245 ms on average (expected: less than 200 ms); 1 other variant failed too.
         leader-crash: The p99 write latency was 245 ms on average (expected: less than 200 ms).
         nothing-done: none
         one-trial: The p99 write latency was 248 ms (expected: less than 200 ms).
-        services: The p99 latency was 89.4 ms on average (95 % CI 85.6 to 93.4 ms).
-        swept: With heartbeat = 50ms, preVote = false, the history is not linearizable in 1 of 20 trials.
+        services: The p99 latency was 89.4 ms on average (95 % CI 85.6–93.4 ms).
+        swept: With `heartbeat: 50ms` and `preVote: false`, the history is not linearizable in 1 of 20 trials.
         two-leaders: The history is not linearizable in 1 of 20 trials.
         """;
 
@@ -45,7 +41,7 @@ class AnswerTest {
     void furtherFailuresGoUnderWhy() {
         assertThat(Answer.to(SamplePages.all().get("two-leaders"), Optional.empty())
                         .rest())
-                .contains("Also failed: Election Safety and p99(write) < 200ms.");
+                .contains("Also failed: `Election Safety` and `p99(write) < 200ms`.");
     }
 
     @Test

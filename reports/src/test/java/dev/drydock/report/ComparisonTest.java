@@ -102,7 +102,7 @@ class ComparisonTest {
 
         assertThat(text(twins, 100))
                 .contains(
-                        "jsq and jsq {itself: true} have the same p99 latency: 49.4 ms",
+                        "`jsq` and `jsq {itself: true}` had the same p99 latency: 49.4 ms",
                         "≈ jsq and jsq {itself: true}: no difference was observed")
                 .doesNotContain("more trials");
     }

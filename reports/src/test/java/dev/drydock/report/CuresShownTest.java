@@ -51,9 +51,9 @@ class CuresShownTest {
     @Test
     void aCureHasItsNumberItsPriceAndItsCommand() {
         assertThat(TextReport.render(cured("a=[1, 2]", 1), NARROW)).endsWith("""
-                To blame: crash n1 at 10s (faults[0]). A rerun without it passed.
-                With a: [1, 2], the wait fell to 27.0 ms, and the run passed. But the loss rose
-                from 0 % to 2 %.
+                is `crash: n1` at 10s (`faults[0]`). Without it, the run passed.
+                With `a: [1, 2]`, the wait fell to 27.0 ms, and the run passed. However, the
+                loss rose from 0 % to 2 %.
                   drydock run my.yaml --set 'a=[1, 2]'
                 """);
     }
@@ -71,8 +71,9 @@ class CuresShownTest {
         assertThat(CureText.of(run(List.of(cure), null, Cures.End.DONE, false), NARROW)
                         .replace('\n', ' '))
                 .contains(
-                        "With b: 1,",
-                        "It has no margin for a fifth more load or a fifth more work. This needs a change to the program.");
+                        "With `b: 1`,",
+                        "This leaves no headroom for 20 % more load or 20 % more work. This requires a code"
+ + " change.   drydock run my.");
     }
 
     @Test
@@ -86,7 +87,7 @@ class CuresShownTest {
                 List.of());
 
         assertThat(CureText.of(run(List.of(cure), null, Cures.End.DONE, false), NARROW))
-                .contains("With db.a.b: 1, c: 2 and web.a.c: 3, the run passed.");
+                .contains("With `db.a.b: 1`, `c: 2` and `web.a.c: 3`, the run passed.");
     }
 
     @ParameterizedTest
@@ -100,7 +101,7 @@ class CuresShownTest {
         Cures.Cure cure = new Cures.Cure(List.of(set.split(" ", -1)), false, null, List.of(), List.of(), List.of());
 
         assertThat(CureText.of(run(List.of(cure), null, Cures.End.DONE, false), NARROW))
-                .contains(words + ", the run passed.")
+                .contains(words + "`, the run passed.")
                 .contains(cure.set());
     }
 
@@ -132,7 +133,7 @@ class CuresShownTest {
 
         assertThat(CureText.of(run(List.of(), miss, Cures.End.DONE, false), NARROW)
                         .replace('\n', ' '))
-                .contains("No cure was found in 7 reruns. Tried: a and b.", "a: 2", "but a longer run failed again.")
+                .contains("No cure was found in 7 reruns. Tried: `a` and `b`.", "a: 2", "but a longer run failed again.")
                 .doesNotContain("--set");
     }
 

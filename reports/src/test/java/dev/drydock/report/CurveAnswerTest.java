@@ -25,10 +25,11 @@ class CurveAnswerTest {
     void aCurveIsStatedFromEndToEnd() {
         assertThat(answer(SampleSweep.overLoad(10, 11, 12, 13, 40)))
                 .isEqualTo(
-                        "The p99 latency rose from 10.0 ms at load = 10% to 40.0 ms at 50%, mostly between 40% and 50%.");
+                        "The p99 latency rose from 10.0 ms at `load: 10%` to 40.0 ms at `50%`, mostly between"
+ + " `40%` and `50%`.");
         assertThat(answer(SampleSweep.overLoad(90, 30, 10, 10, 10)))
                 .contains("fell from 90.0 ms")
-                .endsWith("to 10.0 ms at 30%, then levelled off.");
+                .endsWith("to 10.0 ms at `30%`, then levelled off.");
         assertThat(answer(SampleSweep.overLoad(10, 20, 30, 40, 50))).endsWith("at 50%.");
     }
 
@@ -45,7 +46,7 @@ class CurveAnswerTest {
                                         .toList(),
                                 List.of()));
 
-        assertThat(answer(sweep)).endsWith("at 20%, then levelled off.");
+        assertThat(answer(sweep)).endsWith("at `20%`, then levelled off.");
     }
 
     @Test
@@ -60,38 +61,40 @@ class CurveAnswerTest {
     @Test
     void noiseHasNoDirection() {
         assertThat(answer(SampleSweep.overLoad(10, 10.02, 10.05)))
-                .contains("load has no significant effect")
+                .contains("`load` had no significant effect")
                 .doesNotContain("rose", "fell");
         assertThat(answer(SampleSweep.overLoad().curve("a", 10, 20, 30).curve("b", 5, 5, 5.02)))
-                .contains("with b, it went from 5.00 ms", "which is hardly a change");
+                .contains("with `b`, it went from 5.00 ms", "which is hardly a change");
     }
 
     @Test
     void aFlatCurveComesAfterOneThatRises() {
         assertThat(answer(new SampleSweep().curve("a", 4, 5, 6).curve("b", 4, 60, 1600)))
                 .containsSubsequence(
-                        "the p99 latency rose from 4.00 ms to 1.60 s with b, and from 4.00 ms to 6.00 ms with a.");
+                        "the p99 latency rose from 4.00 ms to 1.60 s with `b`, and from 4.00 ms to 6.00 ms with"
+ + " `a`.");
         assertThat(answer(new SampleSweep().curve("a", 5, 5, 5.02).curve("b", 10, 20, 30)))
-                .containsSubsequence("With b, the p99", "with a, it went");
+                .containsSubsequence("With `b`, the p99", "with `a`, it went");
     }
 
     @Test
     void aCurveThatIsConstantStays() {
         assertThat(answer(new SampleSweep().trials(1).curve("a", 10, 20, 30).curve("b", 5, 5, 5)))
-                .endsWith("; with b, it stayed at 5.00 ms from 10% to 30%.");
+                .endsWith("; with `b`, it stayed at 5.00 ms from `10%` to `30%`.");
     }
 
     @Test
     void singleTrialsHaveNeitherDirectionNorIntervalNorCrossing() {
         assertThat(answer(new SampleSweep().trials(1).curve("a", 10, 50, 30).curve("b", 30, 20, 10)))
-                .startsWith("In single trials, with a, the p99 latency went from 10.0 ms at load = 10% to 50.0 ms")
+                .startsWith("With one trial each, with `a`, the p99 latency went from 10.0 ms at `load: 10%` to 50.0"
+ + " ms")
                 .doesNotContain("rose", "fell", "interval", "cross");
     }
 
     @Test
     void curvesCrossOnlyIfEachIsSignificantlyLowerSomewhere() {
         assertThat(answer(new SampleSweep().curve("a", 10, 20, 30, 40).curve("b", 15, 20, 25, 30)))
-                .endsWith("; the curves cross between 10% and 30%.");
+                .endsWith("; the curves cross between `10%` and `30%`.");
         assertThat(answer(new SampleSweep().curve("a", 10, 20, 30).curve("b", 10.05, 15, 20)))
                 .doesNotContain("cross");
     }
@@ -101,7 +104,7 @@ class CurveAnswerTest {
         SampleSweep sweep =
                 new SampleSweep().curve("a", 10, 20, 30).curve("b", 15, 25, 20).with(Measures.LOST, 0.2);
 
-        assertThat(answer(sweep)).contains("at 30%. In the last case, 20 %").doesNotContain("cross");
+        assertThat(answer(sweep)).contains("at `30%`. In the latter case, 20 %").doesNotContain("cross");
     }
 
     @Test
@@ -109,9 +112,9 @@ class CurveAnswerTest {
         SampleSweep sweep = new SampleSweep();
         IntStream.of(3, 1, 5, 2, 4).forEach(i -> sweep.curve("p" + i, i, 2 * i, 3 * i));
 
-        assertThat(answer(sweep)).contains("with p1, ", "with p5.").doesNotContain("p3");
+        assertThat(answer(sweep)).contains("with `p1`, ", "with `p5`.").doesNotContain("p3");
         assertThat(Answer.to(sweep.run(), Optional.empty()).rest().getFirst())
-                .contains("of 5 curves, the answer has the highest and lowest at load = 30%");
+                .contains("the p99 latency, the answer shows the highest and lowest of 5 curves at `load: 30%`");
     }
 
     @Test
@@ -122,9 +125,9 @@ class CurveAnswerTest {
         IntStream.of(1, 2, 3).forEach(i -> none.at(LOAD, i + "00%").p99(100 * i).overloaded());
 
         assertThat(answer(sweep))
-                .contains("at 30%. From load = 40% on, there is no steady state")
+                .contains("at `30%`. At `load: 40%` and above, the system never reached a")
                 .doesNotContain("900");
-        assertThat(answer(none)).contains("There is no steady state").doesNotContain("rose");
+        assertThat(answer(none)).contains("never reached a steady state").doesNotContain("rose");
     }
 
     @Test
@@ -138,7 +141,7 @@ class CurveAnswerTest {
                 .overloaded();
 
         assertThat(answer(sweep))
-                .contains("ranged from 10.0 ms", "to 30.0 ms", "there is no steady state")
+                .contains("ranged from 10.0 ms", "to 30.0 ms", "never reached a steady state")
                 .doesNotContain("900");
     }
 
@@ -150,7 +153,8 @@ class CurveAnswerTest {
 
         assertThat(answer(sweep))
                 .endsWith(
-                        "at 30%; with load = 40%, it is a lower bound in some trials; it has no value with load = 50%.")
+                        "at `30%`; with `load: 40%`, it is a lower bound in some trials; it could not be measured"
+ + " with `load: 50%`.")
                 .doesNotContain("fell");
     }
 
@@ -169,7 +173,7 @@ class CurveAnswerTest {
         IntStream.of(500, 5_000, 0)
                 .forEach(i -> sweep.at("nodes.raft.snapshotEvery", "" + i).p99(10 + i));
 
-        assertThat(answer(sweep)).contains("was 10.0 ms with snapshotEvery = 0, 510 ms with 500");
+        assertThat(answer(sweep)).contains("was 10.0 ms with `snapshotEvery: 0`, 510 ms with `");
     }
 
     @Test

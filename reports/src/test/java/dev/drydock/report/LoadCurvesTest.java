@@ -53,10 +53,11 @@ class LoadCurvesTest {
 
         assertThat(answer())
                 .isEqualTo(
-                        "The group carried most with count = 3: 3,000/s. The bottleneck under high load was the leader's processor, 98 % busy (nodes.cpu).");
+                        "3 nodes had the highest throughput, 3,000 ops/s. The bottleneck at peak load was the"
+ + " leader's CPU, at 98 % utilisation (`nodes.cpu`).");
         assertThat(text())
                 .contains(
-                        "\n3 3,000/s 1.33 ms 4 the leader's processor, 98 %\n5 2,000/s 2.00 ms 4 ", "\n3 98 % (20 %)");
+                        "\n3 3,000/s 1.33 ms 4 the leader's CPU, 98 %\n5 2,000/s 2.00 ms 4 ", "\n3 98 % (20 %)");
     }
 
     @Test
@@ -64,7 +65,7 @@ class LoadCurvesTest {
         curve(3, 10_000, 900, 1_800, 3_000);
 
         assertThat(answer())
-                .contains("reached 3,000/s", "had not levelled off at clients = 4")
+                .contains("reached 3,000 ops/s", "had not levelled off at `clients: 4`")
                 .doesNotContain("carry", "bottleneck");
         assertThat(text()).contains("≥ 3,000/s");
         assertThat(HtmlReport.render(sweep.run())).containsPattern("(?s)<figure class=.lead.*>Highest throughput</h2>.*>Curves</h2></summary>");
@@ -82,7 +83,7 @@ class LoadCurvesTest {
     void aCollapseIsNoPlateau() {
         curve(3, 10_000, 900, 1_800, 300);
 
-        assertThat(answer()).contains("reached 1,800/s", "fell to 300/s at clients = 4");
+        assertThat(answer()).contains("reached 1,800 ops/s", "fell to 300/s at `clients: 4`");
     }
 
     @Test
@@ -90,7 +91,7 @@ class LoadCurvesTest {
         curve(3, 1_000, 400, 800, 790);
         sweep.overloaded();
 
-        assertThat(answer()).contains("reached 800/s", "may reach more");
+        assertThat(answer()).contains("reached 800 ops/s", "may reach more");
     }
 
     @Test

@@ -70,10 +70,10 @@ class WinnersTest {
             assertThat(List.of(text(run), HtmlReport.render(run)))
                     .allSatisfy(shown -> assertThat(shown)
                             .contains(
-                                    "right ranks first",
+                                    "`right` ranked first",
                                     failure.failedAsExpected()
-                                            ? "wrong failed a check (linearizable)"
-                                            : "With wrong, the history is not linearizable")
+                                            ? "`wrong` failed a check (linearizable)"
+                                            : "With `wrong`, the history is not linearizable")
                             .doesNotContain("has the lowest", "★ wrong", "★ 10", ">★<"));
             assertThat(json(run))
                     .contains("winner=null", "drawback=failed a check")
@@ -100,7 +100,7 @@ class WinnersTest {
                 .checked(BROKEN.expected());
 
         assertThat(Answer.of(compared(P99)).orElseThrow())
-                .startsWith("No variant is the best. a and b failed a check (linearizable).");
+                .startsWith("There is no winner. `a` and `b` failed a check (linearizable).");
     }
 
     @Test
@@ -145,8 +145,8 @@ class WinnersTest {
         String command = "drydock compare s.yaml --seed 2 --trials 12";
 
         assertThat(text(run))
-                .contains("It is within 10 % of twin.")
-                .contains("3 trials cannot tell it from wild; try --trials 12.")
+                .contains("It is within 10 % of `twin`.")
+                .contains("3 trials cannot distinguish it from `wild`; try --trials 12.")
                 .contains("2 ≈ twin", "3 ? wild", "≈ best and twin", "? best and wild", "? twin and wild")
                 .contains("To decide: " + command);
         assertThat(HtmlReport.render(run).replaceAll("</?span>", ""))
@@ -165,7 +165,7 @@ class WinnersTest {
         variant("b", 30, 10, 20);
 
         assertThat(text(compared(P99)))
-                .contains("a and b are tied so far", "cannot tell a from b")
+                .contains("`a` and `b` are tied on p99", "cannot distinguish `a` from `b`")
                 .doesNotContain("the same", "no difference");
     }
 
@@ -175,7 +175,7 @@ class WinnersTest {
         sweep.at(POLICY, "b").samples(Measures.OUTAGE, nanos(9, 9), List.of(0, 1));
 
         assertThat(text(compared(Measures.OUTAGE)))
-                .contains("too short to tell a from b", "? a and b: only a longer duration can decide")
+                .contains("too short to tell `a` from `b`", "? a and b: only a longer duration can decide")
                 .doesNotContain("the same", "To decide", "no difference");
     }
 
@@ -207,7 +207,8 @@ class WinnersTest {
         variant("b", 31, 10, 20).with(Measures.LOST, 0.03);
 
         assertThat(text(sweep.run()))
-                .contains("policy changes the losses, but its effect on this measure needs more trials (try --trials ");
+                .contains("`policy` changed the loss rate, but its effect on this measure needs more trials (try"
+ + " --trials ");
     }
 
     @Test

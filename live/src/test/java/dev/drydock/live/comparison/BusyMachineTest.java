@@ -39,21 +39,21 @@ class BusyMachineTest {
         assertThat(note(trial(List.of(used(5, 0, 0), used(15, 38, 0)), UNKNOWN)).orElseThrow())
                 .startsWith("The machine was too busy for this run")
                 .contains("95 % busy, 95 % with the run's own processes")
-                .endsWith("run it again with less load, fewer nodes, a longer warm-up or more processors.");
+                .endsWith("run it again with less load, fewer nodes, a longer warm-up or more CPUs.");
     }
 
     @Test
     void otherProgramsAreNamedAsTheCause() {
         assertThat(note(trial(CALM, new MachineUse(OptionalDouble.of(0.99), Set.of())))
                         .orElseThrow())
-                .contains("its processors were 99 % busy, only 10 % with the run's own processes")
+                .contains("its CPUs were 99 % busy, only 10 % with the run's own processes")
                 .endsWith("stop the other programs, and run it again.");
     }
 
     @Test
     void aLimitIsTooTightUnlessTheScenarioAskedForIt() {
         assertThat(note(trial(THROTTLED, UNKNOWN)).orElseThrow())
-                .contains("n1 was throttled by its processor limit for 50 % of the time", "--cpus");
+                .contains("n1 was throttled by its CPU limit for 50 % of the time", "--cpus");
         assertThat(note(trial(THROTTLED, new MachineUse(OptionalDouble.empty(), Set.of("n1")))))
                 .isEmpty();
     }

@@ -228,11 +228,11 @@ class AdvisedLinesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            nginx   | server ... fail_timeout=10000s; | crash    | latency.p99 < 1ms | s2, up since 7 s, was still kept out by fail_timeout
-            haproxy | server ... check fall 1 rise 99 | crash    | latency.p99 < 1ms | s2, up since 7 s, was still kept out by rise
-            nginx   | proxy_next_upstream off;        | crash    | errors < 0.01%    | until max_fails was reached
-            nginx   | server ... max_conns=1;, proxy_next_upstream off; | crash    | errors < 0.01%    | max_conns allows no wait
-            nginx   | fastcgi_pass api;               | sinkhole | errors < 0.01%    | max_fails does not count status 500
+            nginx   | server ... fail_timeout=10000s; | crash    | latency.p99 < 1ms | s2, up since 7 s, was still kept out by `fail_timeout`
+            haproxy | server ... check fall 1 rise 99 | crash    | latency.p99 < 1ms | s2, up since 7 s, was still kept out by `rise`
+            nginx   | proxy_next_upstream off;        | crash    | errors < 0.01%    | until `max_fails` was reached
+            nginx   | server ... max_conns=1;, proxy_next_upstream off; | crash    | errors < 0.01%    | `max_conns` allows no wait
+            nginx   | fastcgi_pass api;               | sinkhole | errors < 0.01%    | `max_fails` does not count status 500
             """)
     void aCauseNamesTheSettingOfTheFile(String proxy, String own, String fault, String bound, String cause)
             throws IOException {

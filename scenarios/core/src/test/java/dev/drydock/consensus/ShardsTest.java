@@ -133,7 +133,7 @@ class ShardsTest {
         double limit = 1 / (new Zipf(50, 2).shares()[0] * 0.003);
         // The share that was drawn varies by 2 %.
         assertThat(hot.get(Measures.THROUGHPUT)).isCloseTo(limit, withinPercentage(5));
-        assertThat(hot.causes()).contains("the leader's processor, mostly in shard 1");
+        assertThat(hot.causes()).contains("the leader's CPU, mostly in shard 1");
     }
 
     @Test
@@ -183,7 +183,8 @@ class ShardsTest {
         assertThat(Answer.of(ScenarioRun.of(IDLE, settings.split("; ", -1)).run())
                         .orElseThrow())
                 .startsWith(
-                        "In the worst shard, the longest outage was 2.00 s or more, and one had not ended with the trial")
+                        "In the worst shard, the longest outage was 2.00 s or more, and one outlasted its trial."
+ + " 16.")
                 .containsPattern("no majority was running, in [2-5] of 12 shards");
     }
 

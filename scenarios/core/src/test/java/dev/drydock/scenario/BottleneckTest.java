@@ -44,7 +44,7 @@ class BottleneckTest {
         assertThat(overloaded(trial)).containsExactly("admin.overloaded", "overloaded", "store.overloaded");
         assertThat(trial.bottlenecks()).singleElement().satisfies(found -> {
             assertThat(found.tier()).isEqualTo("store");
-            assertThat(found.load()).isEqualTo("store gets 102/s (60/s from web, 42/s from admin) and can serve 100/s");
+            assertThat(found.load()).isEqualTo("`store` gets 102/s (60/s from web, 42/s from admin) and can serve 100/s");
             assertThat(found.excess()).isCloseTo(2 / 102.0, within(1e-9));
             assertThat(found.affected()).containsExactly("web", "admin", "store");
         });
@@ -316,7 +316,7 @@ class BottleneckTest {
                 """);
 
         assertThat(trial.bottlenecks()).singleElement().satisfies(found -> {
-            assertThat(found.load()).isEqualTo("web gets 200/s, of which s4 gets 25 % (50/s) and can serve 20/s");
+            assertThat(found.load()).isEqualTo("`web` gets 200/s, of which s4 gets 25 % (50/s) and can serve 20/s");
             assertThat(found.excess()).isCloseTo((10 + 30) / 200.0, within(1e-9));
         });
     }

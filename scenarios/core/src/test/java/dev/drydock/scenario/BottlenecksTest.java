@@ -44,10 +44,10 @@ class BottlenecksTest {
                         "group: { protocol: multi-paxos, count: 9 }, " + CPU,
                         MANY,
                         ""),
-                arguments("the leader's processor", "nodes.cpu", RAFT + CPU, "arrivals: { poisson: 1000/s }", ""),
-                arguments("several nodes' processors", "nodes.cpu", "group: { protocol: epaxos }, " + CPU, MANY, ""),
+                arguments("the leader's CPU", "nodes.cpu", RAFT + CPU, "arrivals: { poisson: 1000/s }", ""),
+                arguments("several nodes, at", "nodes.cpu", "group: { protocol: epaxos }, " + CPU, MANY, ""),
                 arguments(
-                        "a follower's processor",
+                        "a follower's CPU",
                         "faults",
                         RAFT + CPU,
                         MANY,
@@ -61,9 +61,9 @@ class BottlenecksTest {
                         MANY,
                         ""),
                 arguments("the leader's network card", "network.bandwidth", RAFT, MANY + LARGE, NARROW),
-                arguments("network card", "network.bandwidth", CHAIN, MANY + LARGE, NARROW),
+                arguments("network interface", "network.bandwidth", CHAIN, MANY + LARGE, NARROW),
                 arguments(
-                        "a link of the leader",
+                        "was one of the leader",
                         "network.links",
                         spread,
                         MANY + LARGE + ", clients: { place: a }",
@@ -82,7 +82,7 @@ class BottlenecksTest {
                         MANY,
                         ""),
                 arguments(
-                        "several nodes' disks",
+                        "several nodes, at",
                         "nodes.disk.bandwidth",
                         RAFT + "disk: { sync: 1ms, bandwidth: 5MB/s }",
                         MANY + LARGE,
@@ -100,7 +100,7 @@ class BottlenecksTest {
                         "arrivals: { poisson: 300/s }" + LARGE,
                         SLOW),
                 arguments(
-                        "the leader's network card",
+                        "the leader's network interface",
                         "network.bandwidth",
                         RAFT + "raft: { maxInflightAppends: 4, maxEntriesPerAppend: 1 }",
                         MANY + LARGE,
@@ -167,7 +167,7 @@ class BottlenecksTest {
                 "arrivals: { constant: 50/s }" + LARGE,
                 NARROW + "\noperator: [ { at: 4s, add: n4 } ]");
 
-        assertThat(Answer.of(run).orElseThrow()).contains("the leader's network card", "network.bandwidth");
+        assertThat(Answer.of(run).orElseThrow()).contains("the leader's network interface", "network.bandwidth");
         assertThat(millis(run, "handover")).isZero();
         assertThat(why(run)).contains("operator's tasks", "add n4");
     }
@@ -177,7 +177,7 @@ class BottlenecksTest {
         RunRecord run =
                 run(1500, "throughput", RAFT + "raft: { maxInflightAppends: 1, maxEntriesPerAppend: 4 }", MANY, SLOW);
 
-        assertThat(Answer.of(run).orElseThrow()).contains("(maxInflightAppends, maxEntriesPerAppend)");
+        assertThat(Answer.of(run).orElseThrow()).contains("(`maxInflightAppends`, `maxEntriesPerAppend`)");
     }
 
     @ParameterizedTest
@@ -196,7 +196,7 @@ class BottlenecksTest {
                 "network: { connections: true, bandwidth: 20Mb/s }\noperator: [ { at: 10s, add: n4, giveUp: " + giveUp
                         + " } ]");
 
-        assertThat(Answer.of(run).orElseThrow()).contains(outcome, "network card", "network.bandwidth");
+        assertThat(Answer.of(run).orElseThrow()).contains(outcome, "network interface", "network.bandwidth");
         assertThat(run.variants().getFirst().causes())
                 .extracting(each -> each.cause().name())
                 .doesNotContain("handover", "stalled");

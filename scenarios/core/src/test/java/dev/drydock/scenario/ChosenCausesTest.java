@@ -132,7 +132,7 @@ class ChosenCausesTest {
         RunRecord failed = run(scenario + "expect: [ errors < 1% ]", 2);
 
         assertThat(Answer.of(failed).orElseThrow()).endsWith("the crashed server s1.");
-        assertThat(reason(failed)).endsWith("s1 (balancer.health: not set)");
+        assertThat(reason(failed)).endsWith("s1 (`balancer.health` is not set)");
         assertThat(Answer.of(run(scenario + "answer: errors", 2)).orElseThrow()).contains(reason(failed));
     }
 

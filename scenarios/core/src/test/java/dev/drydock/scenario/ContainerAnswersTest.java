@@ -48,7 +48,7 @@ class ContainerAnswersTest {
     @Test
     void anAutoscalerNeedsARequest() {
         assertThat(scaled("1m", "autoscale: { max: 5, cpu: 60% }", API.formatted(15)))
-                .contains("web has no CPU request, so its autoscaler cannot act (cpu)");
+                .contains("`web` has no CPU request, so its autoscaler cannot act (`cpu`)");
     }
 
     @ParameterizedTest
@@ -82,22 +82,22 @@ class ContainerAnswersTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        kubernetes | web: { cpuLimit: 250 } | each requests 250 cores, its cpuLimit, but machines have 2 (cpu)
-        kubernetes | web: { memory: 9GiB }  | each requests 9 GiB, but machines have 8 GiB (memory)
+        kubernetes | web: { cpuLimit: 250 } | each requests 250 cores, its cpuLimit, but machines have 2 (`cpu`)
+        kubernetes | web: { memory: 9GiB }  | each requests 9 GiB, but machines have 8 GiB (`memory`)
         swarm      | web: { cpu: 3 }        | each requests 3 cores, but machines have 2
         { placement: best-fit } | web: { cpu: 3 }        | each requests 3 cores, but machines have 2
-        kubernetes | big: { cpu: 1.5 }, web: { cpu: 1 } | Insufficient cpu (machines)
+        kubernetes | big: { cpu: 1.5 }, web: { cpu: 1 } | Insufficient cpu (`machines`)
         """)
     void replicasThatFitNowhereAreNotSaidToBeStarting(String orchestrator, String containers, String why) {
         assertThat(answer(run("10s", "count: 1, cpu: 2, memory: 8GiB", orchestrator, containers, API.formatted(5))))
-                .contains("of web could be scheduled: ", why);
+                .contains("` pod could be scheduled: ", why);
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        swarm   | cpu: 0.1       | job.cpuLimit  | and reservations give no weight under Swarm (job.cpuLimit)
-        compose | cpuShares: 512 | web.cpuShares | with a weight of 1,024 against 512 (web.cpuShares)
-        compose | cpuShares: 1024 | job.cpuLimit  | core on m1 (job.cpuLimit)
+        swarm   | cpu: 0.1       | job.cpuLimit  | and reservations give no weight under Swarm (`job.cpuLimit`)
+        compose | cpuShares: 512 | web.cpuShares | with a weight of 1,024 against 512 (`web.cpuShares`)
+        compose | cpuShares: 1024 | job.cpuLimit  | core on m1 (`job.cpuLimit`)
         """)
     void aNeighbourIsNamedEvenIfTheVariantsAreEqual(String orchestrator, String web, String key, String why) {
         RunRecord run = run(
@@ -107,7 +107,7 @@ class ContainerAnswersTest {
                 "web: { " + web + " }, job: { replicas: 2, idleCpu: 1 }",
                 API.formatted(1) + "sweep: { services.api.caller.timeout: [2s, 3s] }\nanswer: [sojourn.p99]");
 
-        assertThat(answer(run)).contains(". Most of it was spent", "job took", why);
+        assertThat(answer(run)).contains(". Most of it was spent", "`job` took", why);
         assertThat(run.variants()
                         .getFirst()
                         .times()

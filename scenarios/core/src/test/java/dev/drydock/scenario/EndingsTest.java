@@ -70,7 +70,7 @@ class EndingsTest {
         RunRecord run = group(fault);
 
         assertEnds(run, state, false);
-        String checks = state == State.DOWN ? " operations were given up. " : " held. ";
+        String checks = state == State.DOWN ? " operations were abandoned. " : " held. ";
         assertThat(RunOutcome.sentence(run, true)).contains(" checks held").endsWith(checks + sentence);
         assertThat(JsonReport.results(run, null).ending()).contains(sentence);
     }

@@ -58,13 +58,16 @@ class HotMachinesTest {
                 SPREAD
                         + "workload.keys={uniform: 1}; machines.cpu=4; nodes.cpu.perRequest=3.6ms; answer=throughput | the one core",
                 SPREAD
-                        + "workload.arrivals={closed: {clients: 60}}; nodes.cpu.perRequest=5ms; answer=throughput | All machines were about full",
+                        + "workload.arrivals={closed: {clients: 60}}; nodes.cpu.perRequest=5ms; answer=throughput |"
+ + " All machines were nearly saturated",
                 SPREAD + COSTLY
                         + "machines={groups: [{count: 2, cpu: 4}, {count: 1, cpu: 1}]}; answer=shards.busy.max | 33 % of the average processing power",
                 SPREAD + COSTLY
                         + "faults=[{at: 1s, slow: m2, factor: 3}]; answer=shards.busy.max | because of the fault slow m2",
                 SPREAD
-                        + "machines={groups: [{count: 1, cpu: 1, zone: a}, {count: 3, cpu: 1, zone: b}, {count: 3, cpu: 1, zone: c}]}; nodes.cpu.perMessage=500us; answer=shards.busy.max | m1 held 12 replicas, against 5.1",
+                        + "machines={groups: [{count: 1, cpu: 1, zone: a}, {count: 3, cpu: 1, zone: b}, {count: 3,"
+ + " cpu: 1, zone: c}]}; nodes.cpu.perMessage=500us; answer=shards.busy.max | m1 held 12"
+ + " replicas, versus an average of 5.1",
                 "workload.arrivals={closed: {clients: 30}}; nodes.disk={sync: 5ms, groupCommit: false}; answer=throughput | waited for disks",
                 "nodes.group.shards.count=1; measure.trials=4; answer=shards.load.max | (which varies)",
                 PILED
@@ -142,7 +145,7 @@ class HotMachinesTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "{at: 1s, for: 300ms, pause: leader} | came back without an election (faults)",
+                "{at: 1s, for: 300ms, pause: leader} | came back without an election (`faults`)",
                 "{at: 1s, for: 2s, pause: leader} | an election after the leader was frozen",
                 "{at: 1s, for: 300ms, pause: leader}, {at: 2s, pause: leader} | an election or the leader",
             })
@@ -183,7 +186,7 @@ class HotMachinesTest {
     void placesAreNoKeyIfAllAreEquallyFar() {
         assertThat(Answer.of(run("machines.zones=[a, b, c]; network.latency=5ms; answer=write.p50"))
                         .orElseThrow())
-                .contains("(network.latency)");
+                .contains("(`network.latency`)");
     }
 
     @Test

@@ -414,7 +414,7 @@ class OperationCausesTest {
                         "waiting for messages between the nodes, with further rounds where commands conflict on workload.keys (network.latency)");
         assertThat(raft.times().getFirst().parts())
                 .extracting(part -> part.cause().reason())
-                .contains("waiting for messages between the nodes (network.latency)");
+                .contains("on round trips between nodes (network.latency)");
     }
 
     @Test

@@ -196,9 +196,9 @@ class RabbitMqVersionsTest {
                 .run();
 
         assertThat(Answer.of(run).orElseThrow().replace('\u00a0', ' '))
-                .contains("delivery-limit: not set")
+                .contains("`delivery-limit` is not set")
                 .doesNotContain("too few");
-        assertThat(String.join(" ", Answer.to(run, Optional.empty()).rest())).contains("a nack does not count");
+        assertThat(String.join(" ", Answer.to(run, Optional.empty()).rest())).contains(".3 does not count");
         assertThat(run.systems()).containsEntry("RabbitMQ", "3.12, 4.0 and 4.3");
     }
 

@@ -97,7 +97,7 @@ class JunitOptionTest {
         assertThat(JunitFile.read(xml).texts("failure"))
                 .singleElement()
                 .asString()
-                .startsWith("Not everything happened that was planned in 3 of 3 trials.\n")
+                .startsWith("Not all planned events happened in 3 of 3 trials.\n")
                 .endsWith(" --trials 3 --trial 1");
     }
 

@@ -110,7 +110,7 @@ class AutoscaledUpdatesTest {
                 """);
 
         assertThat(said(0, "run", scenario, "--trials", "1", "--out", folder.resolve("run"), "--no-report"))
-                .contains("in the queue of api after kubectl apply reset the replicas from 5 to 1");
+                .contains("in the queue for `api` after `kubectl apply` reset the replicas from 5 to 1");
     }
 
     @Test

@@ -64,7 +64,7 @@ final class IstioTest {
     @Test
     void theTimeoutOfTheRouteEndsRequests() throws IOException {
         assertThat(run(FILE, "").out())
-                .containsIgnoringWhitespaces("100 % of the requests")
+                .containsIgnoringWhitespaces("100 % of requests")
                 .contains("deadlines during work");
     }
 

@@ -81,7 +81,7 @@ class RolloutCuresTest {
                         .status())
                 .isZero();
         assertThat(text(rollout(FULL, "--update=api", "--cure")))
-                .containsSubsequence("Failed: ", strategy, " fell to ", "drydock rollout ", "With 4 machines");
+                .containsSubsequence("Failed: ", strategy, " fell to ", "drydock rollout ", "With `4 machines`");
         assertThat(text(rollout(FULL, "--update=api", "--no-cure")))
                 .contains("Failed: ")
                 .doesNotContain("With ", "try:");
@@ -120,14 +120,14 @@ class RolloutCuresTest {
         String old = STACK.replace("replicas: 3", "replicas: 3, placement: { max_replicas_per_node: 1 }");
         Path deployed = Files.writeString(folder.resolve("old.yaml"), old);
         JsonNode cure = cure(rollout(old.replace("image: a", "image: b"), "--from", deployed, "--json"));
-        assertThat(cure.get("text").asString()).startsWith("With update_config.order: stop-first, ");
+        assertThat(cure.get("text").asString()).startsWith("With `update_config.order: stop-first`, ");
         assertThat(cure.get("set").toString()).contains("nodes.changes[0].with.", "delay: 3s");
     }
 
     @Test
     void nothingHidesAVersionThatCrashes() throws IOException {
         assertThat(text(rollout(STACK, "--update=api", "--with=exits: { after: 1s }", "--for=4m")))
-                .contains("No cure was found", "Tried: healthcheck.start_period")
+                .contains("No cure was found", "Tried: `healthcheck.start_period`")
                 .doesNotContain("--set");
     }
 
@@ -136,7 +136,7 @@ class RolloutCuresTest {
         String stack = "services: { api: { image: a, deploy: { replicas: 2 } } }";
         Done done = rollout(stack, "--update=api", "--now=ready: 20s", "--cure");
         assertThat(done.status()).isZero();
-        assertThat(text(done)).contains("With a healthcheck and update_config.order: start-first, ", "to 100 %");
+        assertThat(text(done)).contains("With `a healthcheck` and `update_config.order: start-first`, ", "to 100 %");
     }
 
     @Test

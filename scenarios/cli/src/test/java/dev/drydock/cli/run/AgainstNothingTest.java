@@ -72,7 +72,7 @@ class AgainstNothingTest {
                 "errors < 1%, lost < 1%, goodput > 0/s, " + everyLatency(true));
 
         assertThat(run.answer())
-                .startsWith("The expectation errors < 1% was not met")
+                .startsWith("The expectation `errors < 1%` was not met")
                 .containsOnlyOnce("100 % of the requests were never answered");
     }
 
@@ -126,7 +126,7 @@ class AgainstNothingTest {
         assertThat(run.expectations()).hasSize(4).noneMatch(each -> each.startsWith("HELD"));
         assertThat(run.answer())
                 .startsWith("Clients made no progress")
-                .contains("100 % of the operations were given up");
+                .contains("100 % of operations were abandoned because");
     }
 
     @Test
@@ -139,7 +139,7 @@ class AgainstNothingTest {
                 "round-robin,jsq");
 
         assertThat(run.text()).doesNotContain("lowest", "★ round", "★ jsq");
-        assertThat(run.answer()).contains("100 % of the requests failed");
+        assertThat(run.answer()).contains("100 % of requests failed");
     }
 
     @Test
@@ -148,7 +148,7 @@ class AgainstNothingTest {
                 folder, "compare", service("{ poisson: 150/s }", ""), "--policies", "round-robin,jsq", "--trials", 1);
 
         assertThat(run.json().at("/comparisons/0/winner").isNull()).isTrue();
-        assertThat(run.answer()).contains("seems to have the lowest", "One trial cannot tell");
+        assertThat(run.answer()).contains("appeared to have the lowest", "One trial cannot distinguish");
         assertThat(run.page()).contains("too few trials to tell").doesNotContain("≈ best");
     }
 

@@ -36,7 +36,7 @@ class BottleneckAnswerTest {
     void itHasTheArithmeticAlsoForAStoredRun() {
         Answered run = run(TIERS);
 
-        assertThat(run.answer()).contains("Overloaded: store gets 51/s from web and can serve 50/s. ");
+        assertThat(run.answer()).contains("Overloaded: `store` gets 51/s from web and can serve 50/s. ");
         assertThat(Answer.of(run.run(), Optional.empty())).contains(run.answer());
     }
 
@@ -52,7 +52,7 @@ class BottleneckAnswerTest {
                       jobs: { %s, publish: { poisson: 20/s }, consumers: { work: 20ms, calls: [ { service: db } ] } }
                     """.formatted(broker));
 
-            assertThat(run.answer()).contains("db was down", "no steady state");
+            assertThat(run.answer()).contains("db was down", "a steady state");
             assertThat(run.text()).containsPattern("(?m)^db .*← down").doesNotContain("← bottleneck", "← busiest");
         }
     }
@@ -62,14 +62,14 @@ class BottleneckAnswerTest {
     void aFailedExpectationIsFollowedByTheCause() {
         assertThat(run(TIERS + "expect: [ p99(sojourn) < 1ms ]").answer())
                 .contains("(expected: less than 1 ms)")
-                .contains("store gets 51/s from web and can serve 50/s");
+                .contains("`store` gets 51/s from web and can serve 50/s");
     }
 
     @Test
     void aSweepNamesTheVariantThatComesClosest() {
         assertThat(run(TIERS + "sweep: { services.store.work: [10ms, 25ms, 50ms] }")
                         .text())
-                .contains("With work = 25ms, store gets 51/s from web and can serve 40/s.");
+                .contains("With `work: 25ms`, `store` gets 51/s from web and can serve 40/s.");
     }
 
     @Test
@@ -96,11 +96,11 @@ class BottleneckAnswerTest {
         assertThat(Answered.by(folder, "run", scenario, find.toArray()).text())
                 .contains(
                         "has no boundary that could be shown",
-                        "With count = 1, the consumers never catch up at this rate.",
-                        "too short to tell: add --set duration=10s.");
+                        "With `count: 1`, the consumers never catch up at this rate.",
+                        "too short to tell: add `--set\nduration=10s`.");
         assertThat(Answered.by(folder, "run", scenario.replace("2s", "10s"), find.toArray())
                         .answer())
-                .contains("holds from queues.jobs.consumers.count = 3 on");
+                .contains("holds at `queues.jobs.consumers.count` = 3 and");
     }
 
     @Test
@@ -110,7 +110,7 @@ class BottleneckAnswerTest {
                         expect: [ catchUp < 5s ]
                         queues: { jobs: { rabbitmq: { prefetch: 1 }, backlog: 300, publish: { constant: 60/s }, consumers: { count: 3, work: 20ms } } }
                         """).answer())
-                .endsWith("Not checked: catchUp < 5s. The trials are too short to tell: add --set duration=10s.");
+                .endsWith("Not checked: `catchUp < 5s`. The trials are too short to tell: add `--set duration=10s`.");
     }
 
     @Test

@@ -115,7 +115,7 @@ class CureOptionsTest {
         assertThat(new TextStyle(false, true, 80).rows(done.out()))
                 .as(done.out())
                 .isLessThan(24);
-        assertThat(done.out()).containsSubsequence("Failed.", "With caller.timeout: ", "  drydock run", "Record: ");
+        assertThat(done.out()).containsSubsequence("Failed.", "With `caller.timeout: ", "  drydock run", "Record: ");
         String pasted = done.out()
                 .substring(done.out().lastIndexOf("  drydock run"), done.out().indexOf("Record: "));
         Process shell = new ProcessBuilder("sh", "-c", "drydock() { printf '%s\\n' \"$@\"; }\n" + pasted).start();
@@ -138,7 +138,7 @@ class CureOptionsTest {
         assertThat(done.out())
                 .contains(
                         "Impatient callers",
-                        "\nThe variant with caller.timeout: 1s passed. Its margin was not checked.\nRecord: ");
+                        "\nThe variant with `caller.timeout: 1s` passed. Its headroom was not checked.\nRecord: ");
         assertThat(stored().reruns()).isZero();
     }
 
@@ -260,7 +260,7 @@ class CureOptionsTest {
             Saves.save(file, SCENARIO + "seed: 2");
 
             assertThat(saves.answer())
-                    .containsSubsequence("Failed.", "changed", "Failed.", "With caller.timeout")
+                    .containsSubsequence("Failed.", "changed", "Failed.", "198   caller.timeout")
                     .containsOnlyOnce("With caller.timeout");
             assertThat(stored().cures()).isNotEmpty();
         } finally {

@@ -43,7 +43,7 @@ class FollowedMessagesTest {
 
         assertThat(run.status()).as(run.text()).isZero();
         assertThat(run.text())
-                .contains("orders.v1: messages given up due to")
+                .contains("orders.v1: messages dropped due to")
                 .doesNotContain("orders.v1.retry: dead letters", "orders.v1.retry: messages given up");
     }
 }

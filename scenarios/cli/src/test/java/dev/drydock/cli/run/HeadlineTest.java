@@ -66,7 +66,7 @@ class HeadlineTest {
                     consumers: { work: 1ms, faults: [ { at: 10s, for: 1s, crash: s1 } ] }
                 """);
 
-        assertThat(run.answer()).startsWith("The p99 latency in jobs was");
+        assertThat(run.answer()).startsWith("The p99 latency in `jobs` was");
         assertThat(run.text()).contains("jobs: Lag, max");
         assertThat(run.text()).contains("handled again", "jobs: Duplicates", "jobs: Dead letters");
     }
@@ -81,7 +81,7 @@ class HeadlineTest {
                   failed: { rabbitmq: {}, outages: [ { at: 0s } ] }
                 """);
 
-        assertThat(run.why()).contains("number of refused messages in failed was 1");
+        assertThat(run.why()).contains("number of refused messages in `failed` was 1");
     }
 
     @Test
@@ -118,7 +118,7 @@ class HeadlineTest {
                     balancer: { policy: random, discovery: { etcd: { ttl: 3s } } }
                 """);
 
-        assertThat(run.why()).contains("In db, a dead server was listed for");
+        assertThat(run.why()).contains("In `db`, a dead server was listed for");
     }
 
     @Test
@@ -179,9 +179,9 @@ class HeadlineTest {
                 "duration: 5s\nmeasure: { trials: 3 }\n"
                         + service("300/s", servers + "balancer: { policy: [random, round-robin] }"));
 
-        assertThat(swept.answer()).endsWith("s1 gets 50 % (150/s) and can serve 100/s. There is no steady state.");
+        assertThat(swept.answer()).endsWith("s1 gets 50 % (150/s) and can serve 100/s. The system never reached a steady state.");
         assertThat(swept.text()).contains("each 2 trials of 5 s to 10 s", " s ↑");
-        assertThat(compared.answer()).contains("no steady state").doesNotContain("lowest");
+        assertThat(compared.answer()).contains("a steady state").doesNotContain("lowest");
         assertThat(compared.text()).doesNotContain("p = ", "1 ★");
     }
 
@@ -252,7 +252,7 @@ class HeadlineTest {
                 + "sweep: { network.latency: [5ms, 50ms], nodes.raft.maxPending: [5000, 9000] }");
 
         assertThat(run.answer())
-                .startsWith("The p99 write latency was 20.0 ms with latency = 5ms and 200 ms with 50ms.");
+                .startsWith("The p99 write latency was 20.0 ms with `latency: 5ms` and 200 ms with `latency: 50ms`.");
         assertThat(run.cause().key()).isEqualTo("network.latency");
         assertThat(run.why()).contains("maxPending does not change it.", "With latency = 5ms, ", "to 10.0 ms.");
     }
@@ -284,7 +284,7 @@ class HeadlineTest {
             sweep: { nodes.raft.electionTimeout: [150ms, 150ms..300ms] }
             """);
 
-        assertThat(run.answer()).endsWith("; with electionTimeout = 150ms, there was no leader within 3 s.");
+        assertThat(run.answer()).endsWith("; with `electionTimeout: 150ms`, there was no leader within 3 s.");
     }
 
     @Test
@@ -315,7 +315,7 @@ class HeadlineTest {
                 .contains(
                         "of the operations were given up",
                         "and one had not ended with the trial",
-                        "Not checked: progress.");
+                        "Not checked: `progress`.");
     }
 
     @Test
@@ -357,7 +357,7 @@ class HeadlineTest {
         assertThat(whole.json().path("failures"))
                 .singleElement()
                 .satisfies(failure ->
-                        assertThat(failure.path("sentence").asString()).startsWith("With jsq, count = 4, the goodput"));
+                        assertThat(failure.path("sentence").asString()).startsWith("With `jsq` and `count: 4`, the goodput"));
         assertThat(part.status()).isZero();
         assertThat(part.json().at("/warnings/0").asString()).contains("not checked", "with jsq and count = 4");
         assertThat(part.run().scenario()).as("can be read again").doesNotContain("with jsq");
@@ -376,7 +376,7 @@ class HeadlineTest {
             """);
 
         assertThat(run.status()).isZero();
-        assertThat(run.answer()).startsWith("The p99 latency in messages was 1.");
+        assertThat(run.answer()).startsWith("The p99 latency in `messages` was 1.");
     }
 
     @Test
@@ -389,7 +389,7 @@ class HeadlineTest {
                         "balancer: { policy: round-robin }, servers: { count: 4, faults: [ { at: 1s,"
                                 + " blackHole: s1 } ] }"));
 
-        assertThat(run.answer()).contains("p99", "% of the requests failed");
+        assertThat(run.answer()).contains("p99", "% of requests failed");
         assertThat(run.text()).doesNotContain("group", "gap", "livelock");
     }
 
@@ -418,8 +418,8 @@ class HeadlineTest {
             """);
 
         assertThat(run.answer())
-                .contains("In api, 100 % of the requests failed because")
-                .endsWith("The backlog of db kept growing.");
+                .contains("In `api`, 100 % of requests failed because")
+                .endsWith("The backlog of `db` kept growing.");
     }
 
     @Test
@@ -434,8 +434,8 @@ class HeadlineTest {
             """);
 
         assertThat(run.answer())
-                .startsWith("100 % of the requests failed")
-                .endsWith("In api, 100 % of the requests failed.");
+                .startsWith("100 % of requests failed")
+                .endsWith("In `api`, 100 % of requests failed.");
     }
 
     @Test
@@ -444,7 +444,7 @@ class HeadlineTest {
                 + "sweep: { services.api.servers.faults: { none: [], brief: [ { at: 5s, sinkhole: s1, for: 1s } ] } }\n"
                 + service("100/s", "work: { exponential: 1ms }, balancer: { policy: random }, servers: { count: 4 }"));
 
-        assertThat(run.answer()).contains("faults has no significant effect on it, but changes the losses");
+        assertThat(run.answer()).contains("`faults` had no significant effect, but changed the loss");
     }
 
     @Test
@@ -460,8 +460,8 @@ class HeadlineTest {
                 "run",
                 Files.writeString(folder.resolve("typo.yaml"), "scenario: a\n" + scenario.replace("0.60}'", "0.66}'")));
 
-        assertThat(run.answer()).startsWith("With prequal");
-        assertThat(stored.answer()).startsWith("With prequal");
+        assertThat(run.answer()).startsWith("With `prequal");
+        assertThat(stored.answer()).startsWith("With `prequal");
         assertThat(mistyped.status()).isEqualTo(2);
         assertThat(mistyped.err()).contains("an expectation must apply to some variant");
     }
@@ -502,9 +502,9 @@ class HeadlineTest {
                         + RAFT;
 
         assertThat(run(scenario + "faults: [ { at: 1s, crash: all, for: 1s } ]").answer())
-                .endsWith("All faults were over within the warm-up of 4 s, which is not measured.");
+                .endsWith("All faults ended during the 4 s warm-up, which is not measured.");
         assertThat(run(scenario + "faults: [ { at: 1s, crash: leader } ]").answer())
-                .endsWith("A fault began in the warm-up of 4 s, which is not measured.");
+                .endsWith("A fault started during the 4 s warm-up, which is not measured.");
     }
 
     @Test
@@ -515,7 +515,7 @@ class HeadlineTest {
                         "servers: { groups: [ { count: 1, speed: 1.4 }, { count: 1, speed: 0.4 } ] },"
                                 + " balancer: { policy: [round-robin, random, least-outstanding] }"));
 
-        assertThat(run.answer()).contains("no steady state").doesNotContain("too few");
+        assertThat(run.answer()).contains("a steady state").doesNotContain("too few");
     }
 
     @Test

@@ -35,7 +35,7 @@ class MessageAnswersTest {
                 """.formatted(STUCK));
 
         assertThat(run.answer())
-                .contains("messages were never handled", "blocks its partition")
+                .contains("messages were never handled", "blocked its partition")
                 .doesNotContain("request");
         assertThat(run.text()).contains("Never handled").doesNotContain("Requests");
         assertThat(run.page()).contains("Messages in flight");
@@ -104,7 +104,7 @@ class MessageAnswersTest {
                     consumers: { count: 4, work: 10ms }
                 """);
 
-        assertThat(run.answer()).contains("no steady state", "one partition gets 100 %");
+        assertThat(run.answer()).contains("a steady state", "one partition gets 100 %");
         assertThat(run.why()).contains("popular keys");
     }
 
@@ -127,7 +127,7 @@ class MessageAnswersTest {
     @Tag("simulation")
     @CsvSource({
         "one-slow-consumer,  sojourn,    prefetch,       prefetch: 250,          2, 0",
-        "poison-message,     unfinished, poison,         maxAttempts: not set,   2, 3",
+        "poison-message,     unfinished, poison,         `maxAttempts` is not set,   2, 3",
         "autoscaling-by-lag, sojourn,    busy-consumers, partitions: 3,          0, 1"
     })
     void theCureOfAReadyMadeScenarioRemovesTheCauseThatIsNamed(

@@ -58,7 +58,7 @@ class PlugInMeasureTest {
                 "looks");
 
         assertThat(run.answer())
-                .startsWith("first has the lowest rate of looks: 10/s.")
+                .startsWith("`first` had the lowest rate of looks: 10/s.")
                 .contains("Not ranked, for want of a value: random, clairvoyant.");
     }
 

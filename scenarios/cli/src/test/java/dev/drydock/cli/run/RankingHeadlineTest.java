@@ -37,7 +37,7 @@ class RankingHeadlineTest {
                 sweep: { queues.jobs.rabbitmq.nack: [false, true] }
                 """, "--by", "queues.jobs.rabbitmq.nack", "--measure", "errors");
 
-        assertThat(run.answer()).contains("true only looks better").doesNotContain("lowest");
+        assertThat(run.answer()).contains("true` only looks better").doesNotContain("lowest");
         assertThat(run.json().at("/comparisons/0/winner").isNull()).isTrue();
         assertThat(run.json().at("/comparisons/0/ranking/1/drawback").asString())
                 .isEqualTo("unfinished work");
@@ -92,7 +92,7 @@ class RankingHeadlineTest {
                 "duration: 10s\nmeasure: { trials: 6 }\n"
                         + service("300/s", "balancer: { policy: [random, jsq] }, servers: { count: 4 }"));
 
-        assertThat(run.answer()).startsWith("jsq has the lowest p99").contains("(95 % CI ");
+        assertThat(run.answer()).startsWith("`jsq` had the lowest p99").contains("(95 % CI ");
         assertThat(run.text()).contains("1 ★ jsq", "gap closed");
     }
 
@@ -116,7 +116,7 @@ class RankingHeadlineTest {
 
             assertThat(List.of(run.answer(), run.text(), run.page()))
                     .allSatisfy(shown -> assertThat(shown)
-                            .contains("quick is ranked last: the real system refuses such a setting.")
+                            .contains("`quick` is ranked last: the real system refuses such a setting.")
                             .doesNotContain("has the lowest"));
             assertThat(run.json().at("/comparisons/0/winner").isNull()).isTrue();
             assertThat(run.json().at("/comparisons/0/ranking/1/drawback").asString())
@@ -132,7 +132,7 @@ class RankingHeadlineTest {
                         withRefused(TTL.formatted("2m"), TTL.formatted("3m")),
                         withRefused(TTL.formatted("2m"), "breaker: { wait: 0s }"),
                         withRefused("breaker: { window: 1500ms }", TTL.formatted("10s"))))
-                .allSatisfy(run -> assertThat(run.answer()).startsWith("quick has the lowest"));
+                .allSatisfy(run -> assertThat(run.answer()).startsWith("`quick` had the lowest"));
     }
 
     @Test
@@ -150,9 +150,9 @@ class RankingHeadlineTest {
                                         + " servers: { count: 4 }"));
 
         assertThat(run.answer())
-                .startsWith("Best by p99 latency: jsq with faults = none; round-robin with faults ="
-                        + " sinkhole. Variants that lose more requests are ranked last: with faults = sinkhole,"
-                        + " jsq loses 45.0 % and round-robin loses 25.0 %.");
+                .startsWith("Best by p99 latency: `jsq` with `faults: none`; `round-robin` with `faults: sinkhole`."
+ + " Variants that lose more requests are ranked last: with `faults: sinkhole`, `jsq` lost"
+ + " 45.0 % and `round-robin` lost 25.0 %.");
     }
 
     @Test
@@ -174,9 +174,9 @@ class RankingHeadlineTest {
                 + service("300/s", TWO_POLICIES));
 
         assertThat(run.answer())
-                .startsWith("With faults = none: jsq ")
-                .contains("Nothing was ranked with faults = dead: ")
-                .contains("With faults = dead, 100 % of the requests failed because");
+                .startsWith("With `faults: none`, `jsq` ")
+                .contains("Nothing was ranked with `faults: dead`: ")
+                .contains("With `faults: dead`, 100 % of requests failed because");
     }
 
     @Test
@@ -192,7 +192,7 @@ class RankingHeadlineTest {
 
         assertThat(run.answer())
                 .contains("for want of a value: dead.")
-                .contains("dead, 100 % of the requests failed because");
+                .contains("`dead`, 100 % of requests failed because");
     }
 
     @Test
@@ -210,7 +210,7 @@ class RankingHeadlineTest {
         Answered run = compare("duration: 4s\nmeasure: { trials: 3 }\nsweep: { services.api.servers.count: [2, 8] }\n"
                 + service("300/s", TWO_POLICIES));
 
-        assertThat(run.answer()).contains("no ranking with count = 2", "With count = 2, there is no steady state");
+        assertThat(run.answer()).contains("no ranking with `count: 2`", "With count = 2, there is no steady state");
     }
 
     @Test

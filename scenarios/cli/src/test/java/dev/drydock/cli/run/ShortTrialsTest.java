@@ -42,7 +42,7 @@ class ShortTrialsTest {
         String faulty = RANDOM.replace("count: 1", "count: 1, faults: [ { at: 500ms, slow: all, factor: 2 } ]");
 
         assertThat(run("10/s", faulty, "answer: sojourn.p99").answer())
-                .contains("requests, too few for latency.p99, which is")
+                .contains("requests, too few for `latency.p99`, which is")
                 .doesNotContain("longer");
     }
 
@@ -53,7 +53,7 @@ class ShortTrialsTest {
 
         assertThat(run("800/s", faulty.replace("10ms", "1ms"), "answer: sojourn.p99")
                         .answer())
-                .contains("The trials differ in latency.p99, which is")
+                .contains("The trials differ in `latency.p99`, which is")
                 .doesNotContain("longer");
         assertThat(run("300/s", constant, "answer: sojourn.p99").answer()).doesNotContain("differ");
     }

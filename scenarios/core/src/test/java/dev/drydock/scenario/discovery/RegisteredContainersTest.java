@@ -125,7 +125,7 @@ class RegisteredContainersTest {
                 .max(Comparator.comparingDouble(RegisteredContainersTest::lost))
                 .orElseThrow());
         assertThat(cause.key()).isEqualTo("minReady");
-        assertThat(cause.reason()).isEqualTo("old pods of web left before Consul listed the new ones (minReady: 0s)");
+        assertThat(cause.reason()).isEqualTo("old web pods left before Consul listed the new ones (minReady: 0s)");
         for (String cure : List.of(
                 "nodes.containers.web.minReady=3s",
                 "services.api.balancer.discovery.consul.check.interval=1s",

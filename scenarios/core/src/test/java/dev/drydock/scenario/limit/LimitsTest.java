@@ -122,7 +122,7 @@ class LimitsTest {
         assertThat(sweep.run().limits()).isEmpty();
         assertThat(sweep.compared(choices).run().limits())
                 .extracting(ModelLimit::where)
-                .containsExactly("store, with 0.2");
+                .containsExactly("store, with `cpuLimit: 0.2`");
     }
 
     @Test

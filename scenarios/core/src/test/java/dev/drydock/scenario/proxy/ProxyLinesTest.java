@@ -99,7 +99,7 @@ class ProxyLinesTest {
         isShownAfterStoring(
                 compared("weighted-random,peak-ewma,weighted-round-robin", "proxy=haproxy", "caller.retries={}"),
                 "known to match peak-ewma",
-                "weighted-round-robin ranks first",
+                "`weighted-round-robin` ranks first",
                 "balance roundrobin");
     }
 

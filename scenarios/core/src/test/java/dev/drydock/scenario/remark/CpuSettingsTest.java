@@ -81,8 +81,8 @@ class CpuSettingsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            swarm      | cpu: 4   | cpuLimit: 0.5  | cpuLimit does not slow the group: its nodes take no processor time
-            kubernetes | cpu: 4   | cpuLimit: 0.5  | cpuLimit does not slow the group: its nodes take no processor time
+            swarm      | cpu: 4   | cpuLimit: 0.5  | cpuLimit does not slow the group: its nodes take no CPU time
+            kubernetes | cpu: 4   | cpuLimit: 0.5  | cpuLimit does not slow the group: its nodes take no CPU time
             swarm      | speed: 2 | start: 1s      | machines.speed has no effect
             """)
     void theyOnlyMatterToNodesThatCompute(String orchestrator, String machines, String settings, String warning) {

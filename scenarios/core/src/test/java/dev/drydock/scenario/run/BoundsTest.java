@@ -131,7 +131,7 @@ class BoundsTest {
     @Test
     void theFirstLineNamesTheServiceThatBrokeABound() {
         assertThat(Answer.of(run(TWO, "errors < 1%")).orElseThrow())
-                .startsWith("In admin, ")
+                .startsWith("In `admin`, ")
                 .contains("expected: less than 1");
     }
 
@@ -140,19 +140,19 @@ class BoundsTest {
         RunRecord run = run(TWO + OVERLOADED, "front.errors < 1%");
 
         assertThat(RunOutcome.word(run)).isEqualTo("Passed.");
-        assertThat(RunOutcome.sentence(run, true)).endsWith("There is no steady state in api.");
+        assertThat(RunOutcome.sentence(run, true)).endsWith("held. No steady state was reached in api.");
         assertThat(run.warnings()).isEmpty();
     }
 
     @Test
     void theLastLineSaysHowCloseItWasUnlessTheRunFailsAnyway() {
         double mean = first(TIMES_OUT, "errors < 100%").grounds().mean().value();
-        String met = "errors < " + (100 * mean + 0.02) + "%";
-        String missed = "errors < " + (100 * mean - 0.02) + "%";
+        String met = "`errors < " + (100 * mean + 0.02) + "%";
+        String missed = "`errors < " + (100 * mean - 0.02) + "%";
 
         assertThat(RunOutcome.sentence(run(TIMES_OUT, met), true))
-                .contains("Too close to be sure: " + met + " measured", "--trials");
-        assertThat(RunOutcome.sentence(run(TIMES_OUT, missed), true)).contains("Too close to be sure: " + missed);
+                .contains("Too close to call: `" + met + "` measured", "--trials");
+        assertThat(RunOutcome.sentence(run(TIMES_OUT, missed), true)).contains("Too close to call: `" + missed);
         assertThat(RunOutcome.sentence(run(TIMES_OUT, "errors < 10%"), true)).doesNotContain("close");
         assertThat(RunOutcome.sentence(run(TIMES_OUT, missed + ", goodput > 1000/s"), true))
                 .doesNotContain("close");

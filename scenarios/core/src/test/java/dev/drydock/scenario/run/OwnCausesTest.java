@@ -139,7 +139,7 @@ class OwnCausesTest {
         assertThat(run.variants().getFirst().causes())
                 .extracting(cause -> cause.fate())
                 .contains(Fate.FAILED, Fate.UNANSWERED);
-        assertThat(Answer.of(run).orElseThrow()).contains("given up because too few nodes");
+        assertThat(Answer.of(run).orElseThrow()).contains("were abandoned because too few nodes");
         assertThat(TextReport.render(run, TextStyle.PLAIN)).containsOnlyOnce("\noperations without a quorum");
     }
 
@@ -162,14 +162,14 @@ class OwnCausesTest {
     void variantsAreToldApartByTheirCause() throws IOException {
         assertThat(told(run("sweep={gate.locked: [0, 47, 40]}")))
                 .contains(
-                        "at 47. With locked = 47, visitors failed because =the gate was locked.",
-                        "With locked = 0, visitors at a <locked> gate fall from 4.70 % to 0.");
+                        "at `47`. With `locked: 47`, visitors failed because =the gate was locked.",
+                        "to `locked: 0` cut visitors at a <locked> gate from 4.70 % to 0.");
     }
 
     @Test
     void aVariantThatOnlyTradesOneCauseForAnotherIsNoCure() throws IOException {
         assertThat(told(run("sweep={gate: {shut: {locked: 50}, open: {locked: 0, full: 48}}}")))
-                .contains("with shut. With gate = shut, visitors failed because")
+                .contains("with `shut`. With `gate: shut`, visitors failed because")
                 .doesNotContain("fall from");
     }
 
@@ -201,7 +201,7 @@ class OwnCausesTest {
         assertThat(told(faults("frozen: [ { at: 5s, pause: s2 } ]")))
                 .contains("frozen server")
                 .doesNotContain("fall from");
-        assertThat(told(faults("none: []"))).contains("fall from");
+        assertThat(told(faults("none: []"))).contains("servers from");
     }
 
     @Test
@@ -228,7 +228,7 @@ class OwnCausesTest {
                 .run();
 
         assertThat(told(another)).doesNotContain("fall from");
-        assertThat(told(shorter)).contains("fall from");
+        assertThat(told(shorter)).contains("api from");
     }
 
     @Test
@@ -306,7 +306,7 @@ class OwnCausesTest {
                 sweep={services.api.servers.count: [3, 30]}
                 measure.confidence=""";
 
-        assertThat(told(run(crowded + "80%"))).contains("fall from");
+        assertThat(told(run(crowded + "80%"))).contains("api from");
         assertThat(told(run(crowded + "99.9%"))).contains("because").doesNotContain("fall from");
     }
 

@@ -146,7 +146,7 @@ class PlugInsTest {
                         page.indexOf(">Server load</h2>"), page.indexOf(">Expectations and checks</h2>") + 30))
                 .containsSubsequence(
                         ">Server load</h2>",
-                        ">The busiest server</h2><p>One of 3 servers &lt;works&gt; most.</p>",
+                        ">The busiest server</h2><p>One of 3 servers\u00a0&lt;works&gt;\u00a0most.</p>",
                         "<td>25 %</td>",
                         "data-figure=",
                         "Add a server",

@@ -23,10 +23,10 @@ class ClientProgressTest {
      */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            write | ?????              | -1 | false | no write was answered; all 5 were given up
-            read  | ++??????           | -1 | false | no read was answered after 2.5 s; 6 more were given up
-            write | +?+?+?+???????????????? | -1 | false | no write was answered after 7.5 s; 16 more were given up
-            write | +???????           |  3 | false | no write was answered after 1.5 s; 7 more were given up
+            write | ?????              | -1 | false | no write was answered; all 5 were abandoned
+            read  | ++??????           | -1 | false | no read was answered after 2.5 s; 6 more were abandoned
+            write | +?+?+?+???????????????? | -1 | false | no write was answered after 7.5 s; 16 more were abandoned
+            write | +???????           |  3 | false | no write was answered after 1.5 s; 7 more were abandoned
             write | +???????           |  4 | false |
             write | ????               | -1 | false |
             write | ??????+            | -1 | false |

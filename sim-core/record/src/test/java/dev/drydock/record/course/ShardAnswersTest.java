@@ -54,7 +54,7 @@ class ShardAnswersTest {
             assertThat(answers.stallAfter(0, -1)).isEmpty();
             write(0, at, at + 1, Outcome.INFO);
         }
-        assertThat(answers.stallAfter(0, -1)).contains("no operation was answered; all 5 were given up");
+        assertThat(answers.stallAfter(0, -1)).contains("no operation was answered; all 5 were abandoned");
         assertThat(answers.stallAfter(0, 12)).isEmpty();
 
         for (int at = 20; at < 120; at++) {
