@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 
 /** Names a set of variants by the settings that they have and no other variant does. */
 public final class SettingWords {
+    private static final String UNSET = "–";
     private static final int MOST_VALUES = 3;
 
     private final RunRecord run;
@@ -33,12 +34,16 @@ public final class SettingWords {
 
     /** Returns words to follow {@code with}: those of {@link #exactly}, or else an example. */
     public String of(List<VariantRecord> some) {
-        return text(naming(some)) + others(some);
+        List<Setting> all = naming(some);
+ return (all.isEmpty() ? "the default settings" : text(all)) + others(some);
     }
 
     /** Returns the subject of a sentence, such as {@code EPaxos with 3 nodes}. */
     public String subject(List<VariantRecord> some) {
         List<Setting> all = naming(some);
+        if (all.isEmpty() || !isMain(all.getFirst().key())) {
+            return "the variant with " + of(some);
+        }
         return text(all.subList(0, 1)) + (all.size() == 1 ? "" : " with " + text(all.subList(1, all.size()))) + others(some);
     }
 
@@ -130,7 +135,7 @@ public final class SettingWords {
     }
 
     private static String value(VariantRecord variant, String key) {
-        return variant.settings().getOrDefault(key, "–");
+        return variant.settings().getOrDefault(key, UNSET);
     }
 
     private String text(List<Setting> settings) {
@@ -152,7 +157,9 @@ public final class SettingWords {
     }
 
     private String name(String key, String value, boolean withKey) {
-        if (key.equals("nodes.group.count") && value.matches("\\d{1,9}") && title(key, value).isEmpty()) {
+        if (value.equals(UNSET)) {
+ return "the default " + Words.code(VariantNames.shortKey(run, key));
+ } else if (key.equals("nodes.group.count") && value.matches("\\d{1,9}") && title(key, value).isEmpty()) {
             return CountText.of(Integer.parseInt(value), "node");
         }
         String brief = withoutRemark(whole(key, value));
