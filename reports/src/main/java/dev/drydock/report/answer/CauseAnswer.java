@@ -61,7 +61,7 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
     }
 
     /** Returns true if the result has just said that no other variant has any of what this explains. */
-    private boolean isOnlyCase() {
+    boolean isOnlyCase() {
         return continues
                 && after.filter(result -> result.kind() == Finding.Kind.VALUE)
                         .map(result -> result.found(Finding.Explanation.Value.class).measure())
@@ -82,19 +82,26 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
                 .filter(other -> leads(other.variant()))
                 .map(other -> cut(other.variant(), "those from " + amount(cause.amount(), cause), amount(other.amount(), cause)));
         Optional<String> relief = blame.relief().filter(any -> winner.isEmpty())
-                .map(other -> switching(blame.variant(), other.variant()) + CauseWords.title(cause) + " from "
-                        + amount(cause.amount(), cause) + " to " + amount(other.amount(), cause));
+                .map(other -> relief(blame, other));
         // Too few replicas are only a symptom if something kept the autoscaler from adding more.
         return Stream.of(
                         Stream.of((followsItsVariants() || isOnlyCase() ? "" : where) + opening + held.orElse(reason(cause.cause())) + winner.orElse("")),
                         held
-                                .map(any -> "while there were too few replicas, "
+                                .map(any -> "when there were too few replicas, "
                                         + (cause.fate() == Fate.HAPPENED ? "" : what(cause) + " because ")
                                         + reason(cause.cause()))
                                 .stream(),
                         relief.stream(),
                         otherReason(blame))
                 .flatMap(each -> each);
+    }
+
+    /** The cause has its label from the table, because this sentence may be far from the one that explains it. */
+    private String relief(Blame blame, Blame.Relief other) {
+        CauseSummary cause = blame.cause();
+        String label = Words.quoted(CauseWords.title(cause));
+        return switching(blame.variant(), other.variant()) + " cut " + label + " from " + amount(cause.amount(), cause)
+                + (cause.share() > 0 ? " of all " + cause.of().noun() + "s" : " per trial") + " to " + amount(other.amount(), cause);
     }
 
     private String what(Blame blame) {
@@ -151,7 +158,7 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
         String share = delay.share() > 0.5 ? "most" : Math.round(100 * delay.share()) + " %";
         Optional<Delay.Relief> winner = delay.relief().filter(other -> leads(other.variant()));
         String spent = after.isPresent()
-                ? share + " of it was spent "
+                ? share + (followsItsVariants() ? " of it" : " of the time") + " was spent "
                 : delay.time().ofOutage()
                         ? (winner.isPresent() ? Quantities.time(delay.nanos()) : share) + " of the " + delay.outage().measure().phrase() + " was spent "
                         : who(delay) + " spent " + (winner.isPresent() ? Quantities.time(delay.nanos()) : share + " of their time") + " ";
@@ -165,7 +172,7 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
                         + HeldAutoscaler.beside(cause, delay.variant())
                                 .map(held -> ", and " + obstacle(held)).orElse("")
 + winner.map(other -> cut(other.variant(), "that", time(other.nanos()))).orElse("")), delay.relief().filter(any -> winner.isEmpty()).stream()
-                        .map(other -> switching(delay.variant(), other.variant()) + "the " + Words.quoted(cause.title()) + " time from " + Quantities.time(delay.nanos()) + " to "
+                        .map(other -> switching(delay.variant(), other.variant()) + " cut the " + Words.quoted(cause.title()) + " time from " + Quantities.time(delay.nanos()) + " to "
                                 + time(other.nanos())));
     }
 
@@ -204,7 +211,7 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
     }
 
     private String switching(VariantRecord from, VariantRecord to) {
-        return "switching to " + new SettingWords(run).of(to, Variants.changed(from, to)) + " cut ";
+        return "switching to " + new SettingWords(run).of(to, Variants.changed(from, to)) ;
     }
 
     /** Begins a clause about another variant with the settings in which it differs. */

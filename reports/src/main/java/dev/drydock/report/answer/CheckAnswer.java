@@ -60,7 +60,7 @@ final class CheckAnswer {
                             || meant(variant, check).anyMatch(verdict -> verdict.status() != Verdict.Status.HELD))
                     .toList();
             if (!failed.isEmpty()) {
-                others.add("the " + Words.code(check) + " check failed" + with.apply(failed) + ", as the scenario allows");
+                others.add("the " + Words.code(check) + " check failed" + with.apply(failed) + ", which the scenario permits");
             } else if (!open.isEmpty()) {
                 others.add("the " + Words.code(check) + " check was inconclusive" + with.apply(open));
             } else {

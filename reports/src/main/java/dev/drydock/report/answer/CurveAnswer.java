@@ -78,7 +78,7 @@ final class CurveAnswer {
         List<String> details = new ArrayList<>();
         if (many) {
             details.add(
-                    "the answer shows the highest and lowest of " + curves.size() + " curves at " + Words.setting(axis.name(), axis.written(described
+                    "the answer covers only the highest and lowest of " + curves.size() + " curves at " + Words.setting(axis.name(), axis.written(described
                                     .getFirst()
                                     .at(common.orElseThrow())
                                     .orElseThrow().variant())));
@@ -218,7 +218,7 @@ final class CurveAnswer {
         }
         return crossings.stream()
                 .findFirst()
-                .map(found -> found + (crossings.size() == 1 ? "" : ", and others cross too"));
+                .map(found -> found + (crossings.size() == 1 ? "" : ", among other crossings"));
     }
 
     /**

@@ -68,7 +68,7 @@ record FindingWords(Question question, Selection chosen) {
                 said(
                         finding,
                         diskLoss(finding.found(Explanation.LostWrites.class))
-                                + " before the failure, so this is not evidence of a protocol bug");
+                                + " before the violation, so this is not evidence of a protocol bug");
             case NO_STEADY_STATE ->
                 List.of(
                         continues(finding) && !where(finding).isEmpty()
@@ -240,7 +240,8 @@ record FindingWords(Question question, Selection chosen) {
         if (!continues(finding)) {
             return words.with(finding.variants());
         } else if (told().get(told().indexOf(finding) - 1).kind() != Finding.Kind.VALUE) {
-            return "in that case, ";
+            Finding before = told().get(told().indexOf(finding) - 1);
+            return before.kind() == Finding.Kind.CAUSE && cause(before).isOnlyCase() ? words.with(finding.variants()) : "in that case, ";
         }
         // A result lists several cases. A name is clearest, if it is short.
         return words.isShort(finding.variants()) ? words.with(finding.variants()) : "in the latter case, ";

@@ -67,7 +67,7 @@ final class KeyEffects {
                 case UNDECIDED -> {
                     // The sentence has just listed the values of the only key.
                     String question = ofPair && swept.size() == 1
-                            ? "rank them"
+                            ? "rank the variants"
                             : "tell whether " + which + (one ? " matters" : " matter");
                     List<String> losing =
                             names.stream().filter(changingLosses::contains).toList();

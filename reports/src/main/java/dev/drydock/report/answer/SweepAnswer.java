@@ -57,7 +57,7 @@ final class SweepAnswer {
                 && results.getFirst().variants().size() == run.variants().size()) {
             Result only = results.getFirst();
             clauses.add(
-                    "in every variant, " + MeasureWords.clause(only.variants().getFirst(), only.summary(), false));
+                    "across all variants, " + MeasureWords.clause(only.variants().getFirst(), only.summary(), false));
         } else if (!results.isEmpty()) {
             clauses.add(values(results));
             List<String> effects = KeyEffects.clauses(run, measure, VariantNames.keys(run));
@@ -144,9 +144,12 @@ final class SweepAnswer {
     }
 
     private String values(List<Result> results) {
-        String was = "the " + Words.phrase(measure) + (Means.needsSaying(run, measure) ? " averaged " : " was ");
+        String was = "the " + Words.phrase(measure) + (Means.needsSaying(run, measure) || isFractional(results) ? " averaged " : " was ");
         if (results.size() <= (VariantNames.keys(run).size() == 1 ? MOST_LISTED : 2)) {
-            return was + ListText.of(stated(results), "and");
+            // After alternatives, another "and" would seem to continue them.
+            return was + (results.size() == 2 && !words.isShort(results.getFirst().variants())
+                    ? String.join(", versus ", stated(results))
+                    : ListText.of(stated(results), "and"));
         }
         // "The power of two choices" asks for that variant, wherever it ranks.
         List<Result> titled = results.subList(1, results.size() - 1).stream()
@@ -157,6 +160,11 @@ final class SweepAnswer {
                     + ListText.of(stated(List.of(results.getFirst(), titled.getFirst(), results.getLast())), "and");
         }
         return MeasureWords.subject(run, measure) + " ranged from " + String.join(" to ", stated(List.of(results.getFirst(), results.getLast())));
+    }
+
+    private boolean isFractional(List<Result> results) {
+        return measure.unit() == Measure.Unit.COUNT
+                && results.stream().anyMatch(each -> each.mean() % 1 != 0 && each.summary().samples().stream().allMatch(value -> value % 1 == 0));
     }
 
     private List<String> stated(List<Result> results) {
@@ -187,6 +195,6 @@ final class SweepAnswer {
     }
 
     private String among(List<VariantRecord> some) {
-        return some.size() == run.variants().size() ? "in every variant, " : "with " + words.of(some) + ", ";
+        return some.size() == run.variants().size() ? "across all variants, " : "with " + words.of(some) + ", ";
     }
 }

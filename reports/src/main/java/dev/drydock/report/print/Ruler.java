@@ -20,6 +20,11 @@ final class Ruler {
 
     private static final int MOST_STEPS = 6;
 
+    /** Spacing 1, 2, 5 and 10 evenly moves no point by more than a thirtieth of a decade, and its tick moves with it. */
+    private static final double[] ROUND = {0, FastMath.log10(2), FastMath.log10(5), 1};
+
+    private static final double[] THIRDS = {0, 1, 2, 3};
+
     /** The place of what cannot be shown, such as 0 on a logarithmic axis. */
     private static final double FAR = 1_000;
 
@@ -52,6 +57,9 @@ final class Ruler {
                     : Ticks.round((100 - low) / 3, 100 - low, 1, 2, 5).getLast();
             toTicks = value -> -FastMath.log(factor, Math.max(1e-12, 100 - value) / first);
             fromTicks = tick -> 100 - rounded(first * FastMath.pow(factor, -tick));
+        } else if (scale.swept().isEmpty() && high >= 5 * low && Ticks.round(low, high, 1).size() < 3) {
+            toTicks = value -> perDecade(FastMath.log10(Math.max(Double.MIN_VALUE, value)), ROUND, THIRDS);
+            fromTicks = tick -> rounded(FastMath.pow(10, perDecade(tick, THIRDS, ROUND)));
         } else {
             double factor = Ticks.round(low, high, 1).size() >= 3 ? 10 : factor(high / low);
             double first = factor == 10
@@ -65,6 +73,14 @@ final class Ruler {
         zero = scale.kind() == Scale.Kind.LOG_AFTER_ZERO
                 ? 2 * Math.floor((toTicks.applyAsDouble(low) - 0.5) / 2)
                 : Double.NaN;
+    }
+
+    /** Interpolates between two ways to divide each decade. */
+    private static double perDecade(double place, double[] from, double[] to) {
+        double decades = Math.floor(place / from[3]);
+        double rest = place - decades * from[3];
+        int i = rest < from[1] ? 0 : rest < from[2] ? 1 : 2;
+        return decades * to[3] + to[i] + (rest - from[i]) / (from[i + 1] - from[i]) * (to[i + 1] - to[i]);
     }
 
     private static boolean isEven(List<Double> ticks) {

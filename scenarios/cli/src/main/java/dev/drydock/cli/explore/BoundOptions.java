@@ -29,7 +29,7 @@ final class BoundOptions {
     @Option(
             names = "--cas",
             paramLabel = "N",
-            description = "Maximum number of compare-and-sets. Each can compare against any other request's value.")
+            description = "Maximum number of compare-and-sets. Each may expect a value that another request writes.")
     private String cas;
 
     @Option(names = "--keys", paramLabel = "N", description = "Number of keys that requests choose from, up to 3.")

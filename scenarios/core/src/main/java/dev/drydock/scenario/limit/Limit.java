@@ -251,7 +251,7 @@ public enum Limit {
     @ShownIf("the answer is about `leaderless.bytes`")
     MESSAGES_WITHOUT_FRAMES(
             GROUPS,
-            "The model ignores framing overhead. In live runs, small election messages took 2.8 times as many bytes.",
+            "The model ignores framing overhead. In live runs, small election messages were 2.8 times as large as simulated.",
             GroupConditions::countsSmallMessages),
 
     @ShownIf(

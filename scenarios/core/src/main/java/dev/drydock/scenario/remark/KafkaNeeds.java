@@ -95,8 +95,8 @@ final class KafkaNeeds extends BrokerNeeds {
                 : "add partitions until each consumer has one";
         return Optional.of(new Remark(
                 service.serversKey(),
-                "has consumers that get no partition of Kafka"
-                        + (assignor ? ", because the assignor range shares out each topic by itself" : ""),
+                "has consumers that get no Kafka partition"
+                        + (assignor ? ", because the assignor range assigns each topic separately" : ""),
                 cure + ", unless the others are meant to stand by"));
     }
 

@@ -155,6 +155,6 @@ final class ProbeMeter {
                                 "Restarts by probes",
                                 "Number of containers that were stopped because they failed a liveness probe, a startup"
                                         + " probe or a health check, in the same workloads as probes.failed.")
-                        .phrased("number of restarts by probes"));
+                        .phrased("number of probe-triggered restarts"));
     }
 }

@@ -58,7 +58,7 @@ public enum GroupKind implements CauseKind {
     DISRUPTED(
             "leader-disrupted",
             "operations under disrupted leaders|disrupted leaders",
-            "a disconnected node deposed the leader|in elections forced by a disconnected node",
+            "a partitioned node deposed the leader|in elections forced by a partitioned node",
             ""),
     HANDOVER(
             "handover",
@@ -77,7 +77,7 @@ public enum GroupKind implements CauseKind {
             "workload.timeout: {timeout}"),
     FIRST_ANSWER(
             "first-answer",
-            "operations behind the backlog|backlog until the first reply",
+            "operations behind the backlog|getting the first reply",
             "the backlog of an outage came first|on the backlog and the first answer",
             ""),
     AVOIDED(

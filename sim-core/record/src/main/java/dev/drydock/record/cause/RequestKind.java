@@ -25,7 +25,7 @@ public enum RequestKind implements CauseKind {
     LIST_DROPPED(
             "list-dropped",
             "requests with no list of servers",
-            "balancers dropped lists that the registry had not renewed",
+            "balancers dropped server lists that the registry had not refreshed",
             "dropAfter: {time}"),
     ALL_UNHEALTHY("all-unhealthy", "requests with no healthy server", "{why none was healthy}", ""),
     NO_CHOICE("no-choice", "requests that the policy refused", "the policy chose no server", "balancer.policy"),
@@ -47,7 +47,7 @@ public enum RequestKind implements CauseKind {
     BACKING_OFF(
             "backing-off",
             "requests during a long back-off",
-            "a server was back, but clients were still backing off",
+            "clients were still backing off after a server recovered",
             "connections.maxBackoff: {time}"),
     CLOSED_IDLE(
             "closed-idle",
@@ -71,7 +71,7 @@ public enum RequestKind implements CauseKind {
             "the server that made them went down before it could send them",
             ""),
     IN_CALL("{callee}-{cause}", "{cause} ({callee})", "in calls to `{callee}`, {cause}", ""),
-    LOST_IN_GROUP("group-{cause}", "failed calls to the group ({cause:alt})", "calls to the group failed: {cause}", ""),
+    LOST_IN_GROUP("group-{cause}", "failed calls to the group ({cause:alt})", "calls to the group failed when {cause}", ""),
     KEPT_FROM_GROUP("group-{cause}", "{cause} (group)", "in calls to the group, {cause}", ""),
     STORM(
             "storm-{cause}",
@@ -211,7 +211,7 @@ public enum RequestKind implements CauseKind {
     PAUSING(
             "{service}-pausing",
             "pausing servers of {service}|at pausing servers of {service}",
-            "at {servers:server} of `{service}` during and after pauses",
+            "on {servers:server} in `{service}` during and after pauses",
             "servers.pauses"),
     SLOWED(
             "{service}-slowed",
@@ -221,17 +221,17 @@ public enum RequestKind implements CauseKind {
     WARMING(
             "{service}-warming",
             "warming servers of {service}|at warming servers of {service}",
-            "at {servers:server} of `{service}` during warm-up",
+            "on {servers:server} in `{service}` during warm-up",
             "servers.warmup"),
     UNSTEADY(
             "{service}-unsteady",
             "unsteady servers of {service}|at unsteady servers of {service}",
-            "at {servers:variable-speed server} of `{service}`",
+            "on {servers:variable-speed server} in `{service}`",
             "balancer.policy"),
     SLOWER(
             "{service}-slower",
             "slower servers of {service}|at slower servers of {service}",
-            "at {servers:slower server} of `{service}`",
+            "on {servers:slower server} in `{service}`",
             "balancer.policy"),
 
     // What only live runs record, where they cannot see more.
@@ -266,7 +266,7 @@ public enum RequestKind implements CauseKind {
     BUSY(", which was {share} busy", "{count key}"),
     HANDSHAKES(", where handshakes were more work than the requests", "connections.connectCost"),
     TOO_SMALL(", which cannot keep up with the traffic", "{count key}"),
-    UNEXPLAINED(", which was {share} busy on average", ""),
+    UNEXPLAINED(", whose servers were {share} busy on average", ""),
     BUSIEST(", whose busiest server was {share} busy", "{key}"),
     KEPT_OUT(", while {server:server}, up since {time}, was still kept out by `{key}`", "{key}"),
     MOSTLY_IDLE(", although it was only {share} busy", "{limit}"),
@@ -310,7 +310,7 @@ public enum RequestKind implements CauseKind {
     BETWEEN_EJECTIONS(", before or between ejections", "health.outliers"),
     NEVER_EJECTED(", without causing an ejection", "health.outliers"),
     LISTED(", which stayed listed {until}", ""),
-    RENEWED(", which stayed listed as each new {registry} leader reset the `{key}`", ""),
+    RENEWED(", which stayed listed since each new {registry} leader reset the `{key}`", ""),
     OVERDUE(", which stayed listed while {registry} was leaderless or unreachable", "balancer.health"),
 
     // Why no server was chosen.

@@ -21,7 +21,7 @@ public enum ScalingKind implements CauseKind {
     WARM_UP(
             "warm-up",
             "replicas added for warming pods",
-            "new pods used more CPU while they warmed up",
+            "new pods' CPU use during warm-up triggered scale-ups",
             "autoscale.stabiliseUp: {time}"),
     BELOW_MIN("below-min", "replicas added up to the minimum", "there were too few replicas", "autoscale.min: {min}"),
     ABOVE_MAX(
@@ -95,7 +95,7 @@ public enum ScalingKind implements CauseKind {
     CPU_LIMIT(
             "held-by-cpu-limit",
             "evaluations held back by the CPU limit",
-            "the autoscaler scaled up slowly with CPU use capped at {use}",
+            "the autoscaler scaled up slowly, as CPU use plateaued at {use}",
             "cpuLimit",
             CauseTrait.SHORTAGE),
     LOW_CPU(
@@ -130,7 +130,7 @@ public enum ScalingKind implements CauseKind {
     CAPPED("a `cpuLimit` of {limit} caps it", ""),
     FEW_THREADS("`{key}` gives a replica {threads:thread}", ""),
     FEW_CORES("the machines have too few cores", ""),
-    THREADS_WAIT("the threads wait for {callees:service}", "");
+    THREADS_WAIT("the threads waited for {callees:service}", "");
 
     private final Row row;
 

@@ -182,6 +182,6 @@ public final class QueueMeasures {
                                 PAUSE_TOTAL,
                                 "Partition paused, total",
                                 "Total time in which a partition had no working consumer; the mean over partitions. A lower bound if any is paused when the load ends.")
-                        .phrased("total pause per partition"));
+                        .phrased("pause time per partition"));
     }
 }
