@@ -145,7 +145,7 @@ public final class CureWords {
                 ? ""
                 : "Tried: "
                         + Words.few(found.tried().stream()
-                                .map(each -> Words.code(spelled(each).orElseGet(() -> key(each))))
+                                .map(each -> spelled(each).orElseGet(() -> Words.code(key(each))))
                                 .toList())
                         + ".";
         boolean goesOn = found.end() == Cures.End.STOPPED || (found.end() != Cures.End.DONE && !found.thorough());
@@ -207,9 +207,10 @@ public final class CureWords {
             String[] parts = setting.split("=", 2);
             String path = parts[0].substring(0, parts[0].lastIndexOf('.') + 1);
             String key = path.equals(lastPath) ? parts[0].substring(path.length()) : key(parts[0]);
-            Optional.of(spelled(setting).orElse(key + ": " + parts[1])).filter(text -> !text.isEmpty()).map(Words::code).ifPresent(words::add);
+            words.add(spelled(setting).orElse(Words.code(key + ": " + parts[1])));
             lastPath = path;
         }
+        words.removeIf(String::isEmpty);
         String with = words.isEmpty() ? "" : "with " + ListText.of(words, "and");
         return removed.isEmpty()
                 ? with

@@ -1,5 +1,7 @@
 package dev.drydock.manifest.rollout;
 
+import static dev.drydock.report.wording.Words.code;
+
 import dev.drydock.orchestrator.deployment.DeploymentSpec;
 import dev.drydock.orchestrator.kube.scheduling.Labels;
 import dev.drydock.protocol.placement.MachineSpec;
@@ -55,7 +57,7 @@ final class ManifestChanges {
                         Workload workload = new Workload(
                                 MissingReplicas.updated(deployment, name).orElse(running),
                                 place(deployed, name),
-                                workloads.size() > 1 ? " for " + name : "");
+                                workloads.size() > 1 ? " for " + code(name) : "");
                         if (failed) {
                             workload.spec
                                     .kube()
@@ -140,7 +142,7 @@ final class ManifestChanges {
         terms.nodeSelector().forEach((name, value) -> {
             if (!has.containsKey(name)) {
                 labels.put(name, value);
-                added.add("the label " + name + "=" + value);
+                added.add("the label " + code(name + "=" + value));
             }
         });
         if (!added.isEmpty()) {
@@ -191,7 +193,7 @@ final class ManifestChanges {
         void toSucceed(boolean rolls) {
             spec.kube().ifPresentOrElse(this::ofManifest, () -> ofStack(rolls));
             if (container.limits().memoryBytes() > 0) {
-                String name = spec.kube().isPresent() ? "resources.limits.memory: " : "a memory limit of ";
+                String name = spec.kube().isPresent() ? "`resources.limits.memory: " : "a memory limit of `";
                 String unit = spec.kube().isPresent() ? "i" : "";
                 raise(
                         place + "memoryLimit",
@@ -199,7 +201,7 @@ final class ManifestChanges {
                         List.of(),
                         size(container.limits().memoryBytes()),
                         "the memory limit" + whose,
-                        size -> name + size.replace("iB", unit) + whose);
+                        size -> name + size.replace("iB", unit) + "`" + whose);
             }
         }
 
@@ -216,8 +218,8 @@ final class ManifestChanges {
                         false,
                         List.of(),
                         "3",
-                        "a startupProbe" + whose,
-                        count -> "a startupProbe (failureThreshold: " + count + ")" + whose);
+                        "a `startupProbe`" + whose,
+                        count -> "a `startupProbe` (`failureThreshold: " + count + "`)" + whose);
             }
             if (spec.kind() == WorkloadSpec.Kind.REPLICATED) {
                 raise(
@@ -225,20 +227,20 @@ final class ManifestChanges {
                         false,
                         List.of(),
                         seconds(terms.progressDeadlineNanos()) + "s",
-                        "progressDeadlineSeconds" + whose,
-                        time -> "progressDeadlineSeconds: "
+                        "`progressDeadlineSeconds`" + whose,
+                        time -> "`progressDeadlineSeconds: "
                                 + seconds(Math.round(
-                                        Amount.parse(time).orElseThrow().value())) + whose);
+                                        Amount.parse(time).orElseThrow().value())) + "`" + whose);
             }
             if (terms.rollout().strategy() == KubeTerms.Strategy.ON_DELETE) {
                 if (spec.kind() != WorkloadSpec.Kind.REPLICATED) {
-                    fixed("rollout.strategy", "rolling-update", List.of(), "updateStrategy.type: RollingUpdate");
+                    fixed("rollout.strategy", "rolling-update", List.of(), "`updateStrategy.type: RollingUpdate`");
                 }
             } else if (maySurge()) {
                 rolling(0, 1);
                 if (spec.kind() == WorkloadSpec.Kind.REPLICATED
                         && terms.rollout().strategy() != KubeTerms.Strategy.RECREATE) {
-                    fixed("rollout.strategy", "recreate", List.of(), "strategy.type: Recreate");
+                    fixed("rollout.strategy", "recreate", List.of(), "`strategy.type: Recreate`");
                 }
             }
         }
@@ -265,12 +267,12 @@ final class ManifestChanges {
                     order("start-first");
                 }
                 if (container.health().isEmpty()) {
-                    fixed("health", "{}", List.of(), "a healthcheck");
+                    fixed("health", "{}", List.of(), "a `healthcheck`");
                 }
             } else if (maySurge()) {
                 rolling(1, 0);
                 if (container.readiness().isEmpty()) {
-                    fixed("probes.readiness", "{}", List.of(), "a readinessProbe");
+                    fixed("probes.readiness", "{}", List.of(), "a `readinessProbe`");
                 }
             }
         }
@@ -286,7 +288,7 @@ final class ManifestChanges {
                     "rollout",
                     limits,
                     List.of(),
-                    (rolls ? "" : "strategy.type: RollingUpdate, ") + "rollingUpdate: " + limits);
+                    (rolls ? "" : "`strategy.type: RollingUpdate`, ") + code("rollingUpdate: " + limits));
         }
 
         private void order(String order) {
@@ -294,15 +296,15 @@ final class ManifestChanges {
                     "update.order",
                     order,
                     kept("update", "order", swarm.update(), SwarmTerms.Update.DEFAULT),
-                    "update_config.order: " + order);
+                    code("update_config.order: " + order));
         }
 
         private void fixed(String key, String value, List<String> kept, String spelling) {
-            set(place + key, value, kept, spelling.split(":", 2)[0] + whose, spelling + whose);
+            set(place + key, value, kept, spelling.replaceFirst(":.*", "`") + whose, spelling + whose);
         }
 
         private void number(String key, List<String> kept, String from, String name) {
-            raise(place + key, false, kept, from, name + whose, value -> name + ": " + value + whose);
+            raise(place + key, false, kept, from, code(name) + whose, value -> code(name + ": " + value) + whose);
         }
 
         /** Returns the setting that keeps the rest of a block, because a scenario replaces that of the files as a whole. */
