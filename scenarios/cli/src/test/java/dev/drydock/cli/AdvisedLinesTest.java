@@ -259,6 +259,6 @@ class AdvisedLinesTest {
 
         assertThat(Done.drydock(command.toArray()).out().replace('\n', ' '))
                 .contains(cause)
-                .doesNotContain("health.", "and proxy_", "queueTimeout", "balancer.maxconn");
+                .doesNotContain("health.", "and proxy_", "and `proxy_", "queueTimeout", "balancer.maxconn");
     }
 }

@@ -101,7 +101,7 @@ class NodeSelectorsTest {
         assertThat(done.err()).isEmpty();
         assertThat(done.out().replaceAll("\\s+", " "))
                 .contains("no machine has the label karpenter.sh/nodepool=general")
-                .contains("With `the label karpenter.sh/nodepool=general on all machines`");
+                .contains("With the label `karpenter.sh/nodepool=general` on all machines");
     }
 
     @Test

@@ -95,7 +95,7 @@ final class MaelstromRunsTest {
         assertThat(done.out().replaceAll("\\s+", " ")).contains(caveat);
         assertThat(Done.drydock("report", folder.resolve("run")).out().replaceAll("\\s+", " "))
                 .contains(". " + caveat + " To provoke more races")
-                .doesNotContain("was spent in the network and in the group");
+                .doesNotContain("spent in the network and in the group");
     }
 
     @ParameterizedTest

@@ -101,7 +101,7 @@ final class TestTextTest {
         for (String workload : List.of("broadcast", "echo", "lin-kv")) {
             assertThat(test("--node-count 2 -w " + workload, (store, body) -> SILENT))
                     .startsWith("Failed:")
-                    .containsOnlyOnce("100 % of the operations were given up; the largest cause:")
+                    .containsOnlyOnce("100 % of operations were abandoned; the largest cause:")
                     .contains("did not answer", "flushes standard output");
         }
     }

@@ -170,9 +170,10 @@ class ImportCommandTest {
         Done result = Done.drydock("run", out, "--out", folder.resolve("runs"));
 
         assertThat(result.status()).isEqualTo(1);
-        assertThat(result.out())
-                .containsOnlyOnce("a never had all replicas serving: at most 3 of 4")
-                .contains("is pending: no suitable");
+        String missing = "a never had all replicas serving: at most 3 of 4";
+        String[] answerAndDetails = result.out().split("\n\n", 2);
+        assertThat(answerAndDetails[0]).containsOnlyOnce(missing);
+        assertThat(answerAndDetails[1]).containsOnlyOnce(missing).contains("is pending: no suitable");
     }
 
     @Test

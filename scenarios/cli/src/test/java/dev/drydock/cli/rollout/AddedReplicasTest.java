@@ -97,7 +97,7 @@ class AddedReplicasTest {
         assertThat(relabelled.status()).isOne();
         assertThat(relabelled.out())
                 .containsIgnoringWhitespaces("Failed: the Service front loses all", "v=blue")
-                .doesNotContain("no replica is missing");
+                .doesNotContainPattern("all\\s+replicas\\s+stay\\s+available");
         assertThat(rollout(old, web + service("app: api") + deployment("api", 0), "--json")
                         .json()
                         .at("/targets/0/emptiedServices")

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class MissingReplicasTest {
     private static final String PROBE = ", readinessProbe: { tcpSocket: { port: 80 }, periodSeconds: 1 }";
     private static final String SURGE = "{ rollingUpdate: { maxUnavailable: 0 } }";
-    private static final String WHOLE = "no replica is missing meanwhile";
+    private static final String WHOLE = "all replicas stay available";
 
     @TempDir
     private Path folder;

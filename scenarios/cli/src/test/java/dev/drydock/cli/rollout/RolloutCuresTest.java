@@ -81,7 +81,7 @@ class RolloutCuresTest {
                         .status())
                 .isZero();
         assertThat(text(rollout(FULL, "--update=api", "--cure")))
-                .containsSubsequence("Failed: ", strategy, " fell to ", "drydock rollout ", "With `4 machines`");
+                .containsSubsequence("Failed: ", strategy, " fell to ", "drydock rollout ", "With 4 machines");
         assertThat(text(rollout(FULL, "--update=api", "--no-cure")))
                 .contains("Failed: ")
                 .doesNotContain("With ", "try:");
@@ -109,10 +109,10 @@ class RolloutCuresTest {
         String late =
                 MANIFEST.formatted("readinessProbe: { tcpSocket: { port: 80 } }") + "  progressDeadlineSeconds: 20";
         assertThat(words(rollout(late, "--update=api", "--with=ready: 45s", "--json")))
-                .containsPattern("progressDeadlineSeconds: \\d+,");
+                .containsPattern("`progressDeadlineSeconds: \\d+`,");
         String small = MANIFEST.formatted("resources: { limits: { memory: 256Mi } }");
         assertThat(words(rollout(small, "--update=api", "--with=uses: 400MiB", "--json")))
-                .containsPattern("resources.limits.memory: \\d+Mi,");
+                .containsPattern("`resources.limits.memory: \\d+Mi`,");
     }
 
     @Test
@@ -127,7 +127,7 @@ class RolloutCuresTest {
     @Test
     void nothingHidesAVersionThatCrashes() throws IOException {
         assertThat(text(rollout(STACK, "--update=api", "--with=exits: { after: 1s }", "--for=4m")))
-                .contains("No cure was found", "Tried: `healthcheck.start_period`")
+                .contains("No cure was found", "Tried: `healthcheck.start_period`, `update_config.order`, more machines")
                 .doesNotContain("--set");
     }
 
@@ -136,7 +136,7 @@ class RolloutCuresTest {
         String stack = "services: { api: { image: a, deploy: { replicas: 2 } } }";
         Done done = rollout(stack, "--update=api", "--now=ready: 20s", "--cure");
         assertThat(done.status()).isZero();
-        assertThat(text(done)).contains("With `a healthcheck` and `update_config.order: start-first`, ", "to 100 %");
+        assertThat(text(done)).contains("With a `healthcheck` and `update_config.order: start-first`, ", "to 100 %");
     }
 
     @Test

@@ -73,7 +73,7 @@ class AgainstNothingTest {
 
         assertThat(run.answer())
                 .startsWith("The expectation `errors < 1%` was not met")
-                .containsOnlyOnce("100 % of the requests were never answered");
+                .containsOnlyOnce("100 % of requests were never answered");
     }
 
     @Test
@@ -126,7 +126,7 @@ class AgainstNothingTest {
         assertThat(run.expectations()).hasSize(4).noneMatch(each -> each.startsWith("HELD"));
         assertThat(run.answer())
                 .startsWith("Clients made no progress")
-                .contains("100 % of operations were abandoned because");
+                .contains("100 % of operations were abandoned");
     }
 
     @Test

@@ -52,7 +52,7 @@ class BottleneckAnswerTest {
                       jobs: { %s, publish: { poisson: 20/s }, consumers: { work: 20ms, calls: [ { service: db } ] } }
                     """.formatted(broker));
 
-            assertThat(run.answer()).contains("db was down", "a steady state");
+            assertThat(run.answer()).contains("db was down", "never reached a steady state");
             assertThat(run.text()).containsPattern("(?m)^db .*← down").doesNotContain("← bottleneck", "← busiest");
         }
     }
@@ -78,8 +78,8 @@ class BottleneckAnswerTest {
         assertThat(run(BACKLOG).answer()).contains("consumers never catch up at this rate");
         assertThat(run(BACKLOG + "sweep: { queues.jobs.consumers.count: [1, 4] }")
                         .answer())
-                .containsIgnoringCase("with count = 1, the consumers never catch up at this rate")
-                .containsIgnoringCase("with count = 4, the consumers were still behind at the end");
+                .containsIgnoringCase("with `count: 1`, the consumers never catch up at this rate")
+                .containsIgnoringCase("with `count: 4`, the consumers were still behind at the end");
     }
 
     /** 300 messages take 7.5 s with two consumers, and 3.3 s with three. */
@@ -93,14 +93,14 @@ class BottleneckAnswerTest {
                 """;
         List<String> find = List.of("--find", "catchUp < 5s", "--over", "queues.jobs.consumers.count=1..8");
 
-        assertThat(Answered.by(folder, "run", scenario, find.toArray()).text())
+        assertThat(Answered.by(folder, "run", scenario, find.toArray()).text().replace('\n', ' '))
                 .contains(
-                        "has no boundary that could be shown",
+                        "has no clear boundary",
                         "With `count: 1`, the consumers never catch up at this rate.",
-                        "too short to tell: add `--set\nduration=10s`.");
+                        "too short to tell: add `--set duration=10s`.");
         assertThat(Answered.by(folder, "run", scenario.replace("2s", "10s"), find.toArray())
                         .answer())
-                .contains("holds at `queues.jobs.consumers.count` = 3 and");
+                .contains("holds at `queues.jobs.consumers.count` = 3 and above");
     }
 
     @Test

@@ -32,7 +32,7 @@ class CureAnswersTest {
                 """);
 
         assertThat(run.cause().key()).isEqualTo("balancer.policy");
-        assertThat(run.why()).containsPattern("With jsq, the time .* falls");
+        assertThat(run.why()).containsPattern("Switching to `jsq` cut the .* time from");
     }
 
     /** The crash and the return each cause one rebalance. */

@@ -260,8 +260,8 @@ class CureOptionsTest {
             Saves.save(file, SCENARIO + "seed: 2");
 
             assertThat(saves.answer())
-                    .containsSubsequence("Failed.", "changed", "Failed.", "198   caller.timeout")
-                    .containsOnlyOnce("With caller.timeout");
+                    .containsSubsequence("Failed.", "changed", "Failed.", "With `caller.timeout")
+                    .containsOnlyOnce("With `caller.timeout");
             assertThat(stored().cures()).isNotEmpty();
         } finally {
             released.complete(null);

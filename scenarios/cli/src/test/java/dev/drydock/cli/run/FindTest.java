@@ -21,8 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class FindTest {
-    private static final String RATE = "`services.api.traffic.arrivals.poisson`";
-    private static final String COUNT = "`services.api.servers.count`";
+    private static final String RATE = "services.api.traffic.arrivals.poisson";
+    private static final String COUNT = "services.api.servers.count";
     private static final String SHORT = "duration: 1s\nmeasure: { trials: 5, maxTrials: 10 }\n";
 
     /** Nothing is random: a request takes 10 ms, and a server is enough for fewer than 100/s. */
@@ -66,12 +66,12 @@ class FindTest {
                 found.run().search().series().getFirst().boundaries().getFirst();
         assertThat(boundary.meets().number()).isBetween(35.0, 50.0);
         assertThat(boundary.breaks().number()).isBetween(50.0, 65.0);
-        String answer = "`sojourn.mean < 20ms` holds up to `" + RATE + " = "
+        String answer = "`sojourn.mean < 20ms` holds up to `" + RATE + "` = "
                 + boundary.estimate().text() + " (95 % CI "
                 + boundary.meets().text() + " to " + boundary.breaks().text() + ").";
         assertThat(found.status()).isZero();
         assertThat(found.answer()).startsWith(answer);
-        assertThat(found.text()).startsWith("A test\n`" + answer).contains("undecided", "Found.");
+        assertThat(found.text()).startsWith("A test\n" + answer).contains("undecided", "Found.");
         assertThat(found.page()).contains("holds up to", "Found.");
         assertThat(found.json().at("/search/series/0/boundaries/0/meets/number").doubleValue())
                 .isEqualTo(boundary.meets().number());
@@ -85,14 +85,14 @@ class FindTest {
         Answered found = find(
                 STEADY + "sweep: { " + COUNT
                         + ": [2, 3, 4, 5, 6], services.api.work: { light: 10ms, medium: 15ms, heavy: 22ms, hopeless: 1s } }\nexpect: [lost = 0%]",
-                "`p99(sojourn) < 30ms`",
+                "p99(sojourn) < 30ms",
                 COUNT);
 
         assertThat(found.answer())
                 .startsWith("With work = heavy, `p99(sojourn) < 30ms` holds at `" + COUNT
-                        + "` = 6 and above (it fails at 5). With work = light, it holds at 3 and above (it fails at"
- + " 2). These are the highest and the lowest of 3 estimates. No single boundary was found"
- + " in 1 of 4 searches.");
+                        + "` = 6 and above (it fails at 5). With work = light, it holds at 3 and above (it fails at 2)."
+                        + " These are the highest and the lowest of 3 estimates. No single boundary"
+                        + " was found in 1 of 4 searches.");
         assertThat(found.status()).isOne();
         assertThat(found.text()).contains("nowhere tried", "does not check the bounds in expect", "Not all found.");
         assertThat(found.junit()).containsOnlyOnce("<failure");
@@ -120,7 +120,7 @@ class FindTest {
         assertThat(second.err()).contains(" 0 new and " + (table.lines().count() - 1) + " stored trials");
         assertThat(second.out()).isEqualTo(first.out());
         assertThat(again.status()).as(again.out()).isZero();
-        assertThat(again.out()).contains("With round-robin, `sojourn.p99 < 110ms` holds at", "jsq");
+        assertThat(again.out()).contains("With round-robin, `sojourn.p99 < 110ms` holds at `" + COUNT + "` = 3 and above", "jsq");
         assertThat(folder.resolve("again/trials.csv")).hasContent(table);
         assertThat(out.resolve("unfinished")).doesNotExist();
 
@@ -139,7 +139,7 @@ class FindTest {
         Answered found = find(STEADY, "sojourn.p50 < 1h", COUNT + "=2..3", "--trials", 20);
 
         assertThat(found.answer())
-                .contains("holds at `" + COUNT + "` = 3 and", "limited by a growing backlog. With `count: 2`, ");
+                .contains("holds at `" + COUNT + "` = 3 and above", "limited by a growing backlog. With `count: 2`, ");
         assertThat(found.text()).contains("broken: no steady state");
     }
 
@@ -203,7 +203,7 @@ class FindTest {
         assertThat(check.answer())
                 .startsWith("`complete` holds up to")
                 .contains("met in all trials at")
-                .doesNotContain("interval");
+                .doesNotContain("% CI");
         assertThat(check.status()).isZero();
         assertThat(bound.text()).contains("Failed.");
         assertThat(bound.json().at("/failures/0/command").asString())

@@ -44,6 +44,6 @@ class FollowedMessagesTest {
         assertThat(run.status()).as(run.text()).isZero();
         assertThat(run.text())
                 .contains("orders.v1: messages dropped due to")
-                .doesNotContain("orders.v1.retry: dead letters", "orders.v1.retry: messages given up");
+                .doesNotContain("orders.v1.retry: dead letters", "orders.v1.retry: messages dropped");
     }
 }

@@ -29,8 +29,8 @@ class GroupCapacityTest {
                 GROUP + "sweep: { nodes.group.count: [3, 5], workload.arrivals.closed.clients: [1, 6, 12] }");
 
         assertThat(run.answer())
-                .containsPattern("carried most with count = 3: 3[123]\\d/s")
-                .containsOnlyOnce("the leader's processor");
+                .containsPattern("with 3 nodes had the highest throughput, 3[123]\\d writes/s")
+                .containsOnlyOnce("the leader's CPU");
         assertThat(run.text()).doesNotContain("First leader");
     }
 

@@ -68,7 +68,7 @@ class HeadlineTest {
 
         assertThat(run.answer()).startsWith("The p99 latency in `jobs` was");
         assertThat(run.text()).contains("jobs: Lag, max");
-        assertThat(run.text()).contains("handled again", "jobs: Duplicates", "jobs: Dead letters");
+        assertThat(run.text()).contains("reprocessed", "jobs: Duplicates", "jobs: Dead letters");
     }
 
     @Test
@@ -156,14 +156,15 @@ class HeadlineTest {
         Answered accepted = run(scenario + "expect: [sojourn.p99 < 300ms, errors > 90%, overloaded = 100%]");
 
         assertThat(alone.answer())
-                .matches("The expectation sojourn.p99 < 300ms was not met: .* 9\\d.\\d % of the requests failed.*");
+                .matches("The expectation `sojourn.p99 < 300ms` was not met, counting losses\\."
+                        + " 9\\d.\\d % of requests failed.*");
         assertThat(run(scenario + "answer: sojourn.p99").answer())
-                .matches("Counting successes only, the p99 .*\\. 9\\d.\\d % of the requests failed because .*");
+                .matches("Excluding failures, the p99 .*\\. 9\\d.\\d % of requests failed because .*");
         assertThat(alone.measure("sojourn.p99").path("leftOut").doubleValue()).isGreaterThan(0.9);
         assertThat(alone.status()).isEqualTo(1);
         assertThat(accepted.expectations().findFirst().orElseThrow())
                 .startsWith("HELD")
-                .endsWith("% of the requests failed");
+                .endsWith("% of requests failed");
     }
 
     @Test
@@ -181,7 +182,7 @@ class HeadlineTest {
 
         assertThat(swept.answer()).endsWith("s1 gets 50 % (150/s) and can serve 100/s. The system never reached a steady state.");
         assertThat(swept.text()).contains("each 2 trials of 5 s to 10 s", " s ↑");
-        assertThat(compared.answer()).contains("a steady state").doesNotContain("lowest");
+        assertThat(compared.answer()).contains("never reached a steady state").doesNotContain("lowest");
         assertThat(compared.text()).doesNotContain("p = ", "1 ★");
     }
 
@@ -204,7 +205,8 @@ class HeadlineTest {
 
         assertThat(run.answer())
                 .matches(
-                        "The longest outage was \\d+ ms on average \\(95 % CI \\d+ to \\d+ ms\\) and \\d+ ms at worst\\. Most of it .* Every history was linearizable.*");
+                        "The longest outage was \\d+ ms on average \\(95 % CI \\d+–\\d+ ms\\) and \\d+ ms at worst\\."
+                                + " Most of it .* Every history was linearizable.*");
         assertThat(run.cause().key()).isEqualTo("electionTimeout");
         assertThat(run.answer())
                 .contains(Math.round(run.measure("outage").path("max").doubleValue() / 1e6) + " ms at worst");
@@ -254,7 +256,7 @@ class HeadlineTest {
         assertThat(run.answer())
                 .startsWith("The p99 write latency was 20.0 ms with `latency: 5ms` and 200 ms with `latency: 50ms`.");
         assertThat(run.cause().key()).isEqualTo("network.latency");
-        assertThat(run.why()).contains("maxPending does not change it.", "With latency = 5ms, ", "to 10.0 ms.");
+        assertThat(run.why()).contains("`maxPending` made no difference.", "Switching to `latency: 5ms` cut ", "to 10.0 ms.");
     }
 
     @Test
@@ -313,8 +315,8 @@ class HeadlineTest {
         assertThat(run.status()).isEqualTo(1);
         assertThat(run.answer())
                 .contains(
-                        "of the operations were given up",
-                        "and one had not ended with the trial",
+                        "of operations were abandoned",
+                        "and one outlasted its trial",
                         "Not checked: `progress`.");
     }
 
@@ -403,7 +405,7 @@ class HeadlineTest {
         Answered dead = run(scenario + "faults: [ { at: 2s, crash: all } ]");
 
         assertThat(healed.mean("outage")).isBetween(6e9, 7.5e9);
-        assertThat(dead.answer()).matches("The longest outage was .* or more, and one had not ended with the trial.*");
+        assertThat(dead.answer()).matches("The longest outage was .* or more, and one outlasted its trial.*");
     }
 
     @Test
@@ -444,7 +446,7 @@ class HeadlineTest {
                 + "sweep: { services.api.servers.faults: { none: [], brief: [ { at: 5s, sinkhole: s1, for: 1s } ] } }\n"
                 + service("100/s", "work: { exponential: 1ms }, balancer: { policy: random }, servers: { count: 4 }"));
 
-        assertThat(run.answer()).contains("`faults` had no significant effect, but changed the loss");
+        assertThat(run.answer()).contains("`faults` had no significant effect, but changed the loss rate");
     }
 
     @Test
@@ -515,7 +517,7 @@ class HeadlineTest {
                         "servers: { groups: [ { count: 1, speed: 1.4 }, { count: 1, speed: 0.4 } ] },"
                                 + " balancer: { policy: [round-robin, random, least-outstanding] }"));
 
-        assertThat(run.answer()).contains("a steady state").doesNotContain("too few");
+        assertThat(run.answer()).contains("never reached a steady state").doesNotContain("too few");
     }
 
     @Test
@@ -526,8 +528,9 @@ class HeadlineTest {
 
         assertThat(run.cause().variants()).containsExactly(run.run().variants().getLast());
         assertThat(run.answer() + Answer.to(run.run(), Optional.empty()).notices())
-                .containsOnlyOnce("workload.timeout")
-                .contains("(workload.timeout: 4s)");
+                .containsOnlyOnce("timeout")
+                .contains("with `4s`, mostly spent waiting for clients to try another node");
+        assertThat(run.cause().key()).isEqualTo("workload.timeout");
     }
 
     @Test

@@ -104,7 +104,7 @@ class MessageAnswersTest {
                     consumers: { count: 4, work: 10ms }
                 """);
 
-        assertThat(run.answer()).contains("a steady state", "one partition gets 100 %");
+        assertThat(run.answer()).contains("never reached a steady state", "one partition gets 100 %");
         assertThat(run.why()).contains("popular keys");
     }
 
@@ -126,9 +126,9 @@ class MessageAnswersTest {
     @ParameterizedTest
     @Tag("simulation")
     @CsvSource({
-        "one-slow-consumer,  sojourn,    prefetch,       prefetch: 250,          2, 0",
-        "poison-message,     unfinished, poison,         `maxAttempts` is not set,   2, 3",
-        "autoscaling-by-lag, sojourn,    busy-consumers, partitions: 3,          0, 1"
+        "one-slow-consumer,  sojourn,    prefetch,       '`250`, mostly spent waiting because one consumer held', 2, 0",
+        "poison-message,     unfinished, poison,         `maxAttempts` is not set, 2, 3",
+        "autoscaling-by-lag, sojourn,    busy-consumers, partitions: 3, 0, 1"
     })
     void theCureOfAReadyMadeScenarioRemovesTheCauseThatIsNamed(
             String scenario, String measure, String cause, String words, int ill, int cured) {

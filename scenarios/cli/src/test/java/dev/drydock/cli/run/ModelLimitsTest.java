@@ -33,7 +33,7 @@ class ModelLimitsTest {
 
     private static List<String> limits(Done done) {
         assertThat(done.status()).as("%s", done.err()).isZero();
-        return done.out().lines().filter(line -> line.contains("Model limit")).toList();
+        return done.out().lines().filter(line -> line.contains("Caveat")).toList();
     }
 
     @Test
@@ -44,9 +44,9 @@ class ModelLimitsTest {
 
         assertThat(limits(Done.drydock("run", scenario, "--out", out))).hasSize(3);
         assertThat(Files.readString(out.resolve("report.html")))
-                .contains("Caveat (jobs): The broker takes no time", "Kubernetes 1.34, RabbitMQ 4.2.5");
+                .contains("Caveat (jobs): The simulated broker adds no latency", "Kubernetes 1.34, RabbitMQ 4.2.5");
         assertThat(limits(Done.inTerminal(80, 24, "run", scenario, "--out", out, "--no-report")))
-                .satisfiesExactly(first -> assertThat(first).contains("All of work counts"));
+                .satisfiesExactly(first -> assertThat(first).contains("The model treats all of `work`"));
     }
 
     @Test

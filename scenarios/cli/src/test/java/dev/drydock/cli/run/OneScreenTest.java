@@ -156,9 +156,9 @@ class OneScreenTest {
         String failing = API.replace("count: 4", "count: 2, faults: [ { sinkhole: s1 } ]");
 
         assertThat(screen("run", failing))
-                .containsPattern("(?s)\\d+\\.\\d % of the requests failed .*No expectations\\. All 4 checks held\\.");
+                .containsPattern("(?s)\\d+\\.\\d % of requests failed .*No expectations\\. All 4 checks held\\.");
         assertThat(Done.drydock("report", out(), "--full").out())
-                .containsPattern("All 4 checks held, but \\d+\\.\\d % of the requests failed\\.");
+                .containsPattern("All 4 checks held, but \\d+\\.\\d % of requests failed\\.");
         assertThat(screen("run", failing + "expect: [errors < 90%]\n")).contains("all 4 checks held.");
         assertThat(screen("run", API)).contains("All 4 checks held.");
     }

@@ -23,7 +23,7 @@ class OverloadedGroupTest {
     void itsLatenciesAreMarked() {
         Answered run = Answered.by(folder, "run", GROUP);
 
-        assertThat(run.answer()).contains("a steady state");
+        assertThat(run.answer()).contains("never reached a steady state");
         assertThat(run.text()).contains("ms ↑");
         assertThat(run.page()).contains(">Steady state<").doesNotContain(">Service<");
     }
@@ -34,7 +34,7 @@ class OverloadedGroupTest {
         assertThat(Answered.by(folder, "run", GROUP, "--set", "expect=[p50(write) < 1ms]")
                         .answer())
                 .containsAnyOf("(expected: ", "was not met")
-                .contains("a steady state");
+                .contains("never reached a steady state");
     }
 
     @Test
@@ -115,13 +115,13 @@ class OverloadedGroupTest {
         String slow = "answer: throughput\nfaults: [ { at: 0s, slow: n1, factor: 1.2 } ]";
 
         assertThat(applying("{ constant: 26/s }", slow).answer())
-                .contains("a steady state", "were resends (`workload.resend`)");
+                .contains("never reached a steady state", "were resends (`workload.resend`)");
         assertThat(applying("{ constant: 26/s }, timeout: 60s, giveUp: 60s", slow)
                         .answer())
-                .contains("a steady state")
+                .contains("never reached a steady state")
                 .doesNotContain("resends");
         assertThat(applying("{ constant: 10/s }", slow.replace("1.2", "4")).answer())
-                .contains("a steady state", "slowed by a fault");
+                .contains("never reached a steady state", "slowed by a fault");
     }
 
     @Test
@@ -129,10 +129,10 @@ class OverloadedGroupTest {
     void aLateSpikeIsAnOverloadOnlyIfTheBacklogGrowsAfterIt() {
         String spike = "{ spike: { rate: 10/s, peak: 40/s, at: 11s, for: 8s } }, timeout: 60s, giveUp: 60s";
 
-        assertThat(applying(spike, "").text()).doesNotContain("no steady state");
+        assertThat(applying(spike, "").text()).doesNotContain("steady state");
         assertThat(applying("{ spike: { rate: 15/s, peak: 50/s, at: 11s, for: 1s } }, timeout: 500ms", "")
                         .text())
-                .contains("No steady state");
+                .contains("never reached a steady state");
     }
 
     @Test

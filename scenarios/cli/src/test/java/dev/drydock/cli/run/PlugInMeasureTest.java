@@ -59,7 +59,7 @@ class PlugInMeasureTest {
 
         assertThat(run.answer())
                 .startsWith("`first` had the lowest rate of looks: 10/s.")
-                .contains("Not ranked, for want of a value: random, clairvoyant.");
+                .contains("There is no value to rank for `random` or `clairvoyant`.");
     }
 
     @Test
@@ -75,7 +75,7 @@ class PlugInMeasureTest {
             """, "--plugin", plugin);
 
         assertThat(run.mean("boots")).isEqualTo(4);
-        assertThat(run.answer()).endsWith("it has no value with protocol = raft.");
+        assertThat(run.answer()).endsWith("it could not be measured with Raft.");
     }
 
     @Test

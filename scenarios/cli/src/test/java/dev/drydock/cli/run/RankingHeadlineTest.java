@@ -37,7 +37,7 @@ class RankingHeadlineTest {
                 sweep: { queues.jobs.rabbitmq.nack: [false, true] }
                 """, "--by", "queues.jobs.rabbitmq.nack", "--measure", "errors");
 
-        assertThat(run.answer()).contains("true` only looks better").doesNotContain("lowest");
+        assertThat(run.answer()).contains("`nack: true` only looks better").doesNotContain("lowest");
         assertThat(run.json().at("/comparisons/0/winner").isNull()).isTrue();
         assertThat(run.json().at("/comparisons/0/ranking/1/drawback").asString())
                 .isEqualTo("unfinished work");
@@ -57,7 +57,8 @@ class RankingHeadlineTest {
 
         assertThat(run.answer())
                 .matches(
-                        "round-robin and weighted-round-robin .*33.3 %.* least-outstanding loses 5\\d.\\d % of the requests\\.[^%]*");
+                        "`round-robin` and `weighted-round-robin` .*33.3 %.*"
+                        + " `least-outstanding` lost 5\\d.\\d % of requests\\.[^%]*");
     }
 
     @Test
@@ -73,7 +74,8 @@ class RankingHeadlineTest {
                                         + " [ { at: 0s, sinkhole: s1 } ] }"));
 
         assertThat(run.answer())
-                .matches("round-robin ranks first.*33.3 %.* least-outstanding loses 5\\d.\\d % of the requests\\.[^%]*")
+                .matches("`round-robin` ranked first.*33.3 %.*"
+                        + " `least-outstanding` lost 5\\d.\\d % of requests\\.[^%]*")
                 .doesNotContain("lowest", "worse");
         assertThat(run.json().at("/comparisons/0/winner").isNull()).isTrue();
         assertThat(run.json().at("/comparisons/0/ranking/0/name").asString()).isEqualTo("round-robin");
@@ -114,10 +116,10 @@ class RankingHeadlineTest {
         for (String both : List.of("", "breaker: { wait: 0s }, ")) {
             Answered run = withRefused(both + TTL.formatted("2m"), both + TTL.formatted("10s"));
 
-            assertThat(List.of(run.answer(), run.text(), run.page()))
+            assertThat(List.of(run.answer(), run.text(), run.page().replaceAll("</?code>", "`")))
                     .allSatisfy(shown -> assertThat(shown)
                             .contains("`quick` is ranked last: the real system refuses such a setting.")
-                            .doesNotContain("has the lowest"));
+                            .doesNotContain("had the lowest"));
             assertThat(run.json().at("/comparisons/0/winner").isNull()).isTrue();
             assertThat(run.json().at("/comparisons/0/ranking/1/drawback").asString())
                     .isEqualTo("refused setting");
@@ -191,7 +193,7 @@ class RankingHeadlineTest {
                 "services.api.servers.faults");
 
         assertThat(run.answer())
-                .contains("for want of a value: dead.")
+                .contains("no value to rank for `dead`.")
                 .contains("`dead`, 100 % of requests failed because");
     }
 
@@ -210,7 +212,7 @@ class RankingHeadlineTest {
         Answered run = compare("duration: 4s\nmeasure: { trials: 3 }\nsweep: { services.api.servers.count: [2, 8] }\n"
                 + service("300/s", TWO_POLICIES));
 
-        assertThat(run.answer()).contains("no ranking with `count: 2`", "With count = 2, there is no steady state");
+        assertThat(run.answer()).contains("no ranking with `count: 2`", "With `count: 2`, the system never reached a steady state");
     }
 
     @Test

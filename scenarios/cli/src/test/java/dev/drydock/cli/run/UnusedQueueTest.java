@@ -32,7 +32,7 @@ class UnusedQueueTest {
                         """.formatted(broker));
 
         assertThat(answered.answer())
-                .contains("100 % of requests failed", "orders.deadLetters = 0` and `orders.lost = 0")
+                .contains("100 % of requests failed", "`orders.deadLetters = 0` and `orders.lost = 0`")
                 .doesNotContain("no message became a dead letter", "was 0");
         assertThat(answered.status()).isEqualTo(1);
         assertThat(answered.expectations())
