@@ -250,7 +250,7 @@ class CalibrateTruthTest {
 
         assertThat(compare(live, scenario, "{}").out())
                 .containsIgnoringWhitespaces(
-                        "But the median latency (where both runs have one) was 59",
+                        "However, the median latency (where both runs have one) was 59",
                         "is off for the median latency (where both runs have one)");
     }
 

@@ -81,7 +81,7 @@ class LiveRecordCommandsTest {
         Done done = drydock("compare-live", live);
         assertThat(done.err()).matches(NOTHING_BUT_FIGURES);
         assertThat(done.out())
-                .matches("(?s)The [a-z ]+ was \\d+ ms live and \\d+ ms in the simulation.*")
+                .matches("(?s)The [a-z ]+ was \\d+ ms in the live run and \\d+ ms in the\\ssimulation.*")
                 .contains("Simulated and measured", "Leaderless time, median", "1st fault: crash");
         assertThat(done.status()).as(done.out()).isZero();
         assertThat(Files.readString(live.resolve(RunFolder.REPORT)))

@@ -86,7 +86,7 @@ class WatchedRunTest {
             assertThat(after(saves, SERVICE.replace("2ms", "9ms")))
                     .contains("my.yaml changed.", "services.api.work.exponential: 2ms → 9ms")
                     .contains("sojourn.mean < 5ms: held → broken")
-                    .containsPattern("sojourn.mean [^a-z]+ ms [^a-z]+ ms \\+[^a-z]+ ms worse");
+                    .containsPattern("latency.mean [^a-z]+ ms [^a-z]+ ms \\+[^a-z]+ ms worse");
             assertThat(after(saves, SERVICE.replace("count", "cuont"))).contains("unknown key; did you mean 'count'?");
             assertThat(after(saves, SERVICE)).contains("9ms → 2ms", "broken → held", "Answered from stored trials");
             assertThat(after(saves, SERVICE + "# a comment")).contains("Every trial came out as before.");
@@ -111,7 +111,7 @@ class WatchedRunTest {
             saves.answer();
             assertThat(after(saves, SERVICE.replace("arrivals: { poisson: 50/s }", "load: 0.1")))
                     .contains("poisson: 50/s → none", "load: none → 0.1")
-                    .containsPattern("change sojourn.mean ")
+                    .containsPattern("change latency.mean ")
                     .containsPattern("goodput [^a-z]+/s [^a-z]+/s [^a-z]+/s higher");
         }
     }
@@ -136,7 +136,7 @@ class WatchedRunTest {
             String changes = after(saves, two.replace("2ms", "20ms")).replaceFirst(".*Since the last answer", "");
             assertThat(changes)
                     .containsPattern(
-                            "change (policy = )?round-robin sojourn.mean [^a-z]+ms[^w]+worse (policy = )?jsq sojourn.mean")
+                            "change (policy = )?round-robin latency.mean [^a-z]+ms[^w]+worse (policy = )?jsq latency.mean")
                     .doesNotContain("random", "clairvoyant");
             assertThat(after(saves, two.replace("2ms", "20ms") + "# a comment")).contains("The best now: ");
             assertThat(after(saves, two.replace("2ms", "20ms") + "seed: 2"))
@@ -236,7 +236,7 @@ class WatchedRunTest {
         try (Saves saves = watched("compare")) {
             saves.answer();
             assertThat(after(saves, two.replace("{ exponential: 10ms }", "10ms")))
-                    .containsPattern("gap closed.*Since the last answer.* round-robin sojourn.p99 ");
+                    .containsPattern("gap closed.*Since the last answer.* round-robin latency.p99 ");
             after(saves, two + "sweep: { services.api.traffic.load: [50%, 90%] }");
             assertThat(after(saves, two + "sweep: { services.api.traffic.load: [60%, 70%] }"))
                     .contains("Latency, p99", "New, and not compared: ");
