@@ -366,6 +366,7 @@ public final class SweepFigures {
                     .map(words -> RunOutcome.capital(words) + ". ")
                     .orElse(""));
         }
-        return caption.toString();
+        // A caption is plain text, also on a page.
+        return caption.toString().replace('`', '"');
     }
 }

@@ -34,8 +34,7 @@ public final class SettingWords {
 
     /** Returns words to follow {@code with}: those of {@link #exactly}, or else an example. */
     public String of(List<VariantRecord> some) {
-        List<Setting> all = naming(some);
- return (all.isEmpty() ? "the default settings" : text(all)) + others(some);
+        return text(naming(some)) + others(some);
     }
 
     /** Returns the subject of a sentence, such as {@code EPaxos with 3 nodes}. */
@@ -143,6 +142,9 @@ public final class SettingWords {
     }
 
     private String text(List<Setting> settings, boolean withKeys) {
+        if (settings.isEmpty()) {
+            return "the default settings";
+        }
         return settings.stream()
                 .map(each -> ListText.of(
                         IntStream.range(0, each.values().size())
