@@ -196,6 +196,6 @@ class ComparisonTest {
 
         assertThat(HtmlReport.render(all.withVariants(all.variants().subList(2, 4))))
                 .contains("Pairwise comparisons", "about 160 more trials")
-                .doesNotContain("All pairs, comparing");
+                .doesNotContain("Each row compared with");
     }
 }

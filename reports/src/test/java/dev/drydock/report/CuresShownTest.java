@@ -51,7 +51,7 @@ class CuresShownTest {
     @Test
     void aCureHasItsNumberItsPriceAndItsCommand() {
         assertThat(TextReport.render(cured("a=[1, 2]", 1), NARROW)).endsWith("""
-                is `crash: n1` at 10s (`faults[0]`). Without it, the run passed.
+                The cause is `crash: n1` at 10s (`faults[0]`). Without it, the run passed.
                 With `a: [1, 2]`, the wait fell to 27.0 ms, and the run passed. However, the
                 loss rose from 0 % to 2 %.
                   drydock run my.yaml --set 'a=[1, 2]'
@@ -72,8 +72,7 @@ class CuresShownTest {
                         .replace('\n', ' '))
                 .contains(
                         "With `b: 1`,",
-                        "This leaves no headroom for 20 % more load or 20 % more work. This requires a code"
- + " change.   drydock run my.");
+                        "This leaves no headroom for 20 % more load or 20 % more work. This requires a code change.");
     }
 
     @Test
@@ -92,16 +91,16 @@ class CuresShownTest {
 
     @ParameterizedTest
     @CsvSource({
-        "caller={}, Without caller.retries",
-        "caller={} a=1, Without caller.retries and with a: 1",
-        "a=1 queues.parked.kafka={}, With a: 1 and a new queue named parked",
-        "a.min=2 a.max=8, With a.max: 8"
+        "caller={}, Without `caller.retries`",
+        "caller={} a=1, Without `caller.retries` and with `a: 1`",
+        "a=1 queues.parked.kafka={}, With `a: 1` and a new queue named `parked`",
+        "a.min=2 a.max=8, With `a.max: 8`"
     })
     void saysWhatTheSettingsDo(String set, String words) {
         Cures.Cure cure = new Cures.Cure(List.of(set.split(" ", -1)), false, null, List.of(), List.of(), List.of());
 
         assertThat(CureText.of(run(List.of(cure), null, Cures.End.DONE, false), NARROW))
-                .contains(words + "`, the run passed.")
+                .contains(words + ", the run passed.")
                 .contains(cure.set());
     }
 

@@ -30,7 +30,7 @@ class CurveAnswerTest {
         assertThat(answer(SampleSweep.overLoad(90, 30, 10, 10, 10)))
                 .contains("fell from 90.0 ms")
                 .endsWith("to 10.0 ms at `30%`, then levelled off.");
-        assertThat(answer(SampleSweep.overLoad(10, 20, 30, 40, 50))).endsWith("at 50%.");
+        assertThat(answer(SampleSweep.overLoad(10, 20, 30, 40, 50))).endsWith("at `50%`.");
     }
 
     @Test
@@ -52,7 +52,7 @@ class CurveAnswerTest {
     @Test
     void aTurnIsNamedOnlyIfItIsSignificant() {
         assertThat(answer(SampleSweep.overLoad(30, 10, 20, 30)))
-                .matches(".* fell from 30.0 .* to 10.0 .* at 20%, then rose to 30.0 .*");
+                .matches(".* fell from 30.0 .* to 10.0 .* at `20%`, then rose to 30.0 .*");
         assertThat(answer(SampleSweep.overLoad(10, 9.95, 20, 30)))
                 .contains("rose from 10.0")
                 .doesNotContain("fell");
@@ -64,15 +64,14 @@ class CurveAnswerTest {
                 .contains("`load` had no significant effect")
                 .doesNotContain("rose", "fell");
         assertThat(answer(SampleSweep.overLoad().curve("a", 10, 20, 30).curve("b", 5, 5, 5.02)))
-                .contains("with `b`, it went from 5.00 ms", "which is hardly a change");
+                .contains("with `b`, it went from 5.00 ms", "a negligible change");
     }
 
     @Test
     void aFlatCurveComesAfterOneThatRises() {
         assertThat(answer(new SampleSweep().curve("a", 4, 5, 6).curve("b", 4, 60, 1600)))
                 .containsSubsequence(
-                        "the p99 latency rose from 4.00 ms to 1.60 s with `b`, and from 4.00 ms to 6.00 ms with"
- + " `a`.");
+                        "the p99 latency rose from 4.00 ms to 1.60 s with `b`, and from 4.00 ms to 6.00 ms with `a`.");
         assertThat(answer(new SampleSweep().curve("a", 5, 5, 5.02).curve("b", 10, 20, 30)))
                 .containsSubsequence("With `b`, the p99", "with `a`, it went");
     }
@@ -86,9 +85,9 @@ class CurveAnswerTest {
     @Test
     void singleTrialsHaveNeitherDirectionNorIntervalNorCrossing() {
         assertThat(answer(new SampleSweep().trials(1).curve("a", 10, 50, 30).curve("b", 30, 20, 10)))
-                .startsWith("With one trial each, with `a`, the p99 latency went from 10.0 ms at `load: 10%` to 50.0"
- + " ms")
-                .doesNotContain("rose", "fell", "interval", "cross");
+                .startsWith("With one trial each, with `a`,"
+                        + " the p99 latency went from 10.0 ms at `load: 10%` to 50.0 ms")
+                .doesNotContain("rose", "fell", "interval", "% CI", "cross");
     }
 
     @Test
@@ -114,7 +113,7 @@ class CurveAnswerTest {
 
         assertThat(answer(sweep)).contains("with `p1`, ", "with `p5`.").doesNotContain("p3");
         assertThat(Answer.to(sweep.run(), Optional.empty()).rest().getFirst())
-                .contains("the p99 latency, the answer shows the highest and lowest of 5 curves at `load: 30%`");
+                .contains("the answer shows the highest and lowest of 5 curves at `load: 30%`");
     }
 
     @Test
@@ -125,9 +124,9 @@ class CurveAnswerTest {
         IntStream.of(1, 2, 3).forEach(i -> none.at(LOAD, i + "00%").p99(100 * i).overloaded());
 
         assertThat(answer(sweep))
-                .contains("at `30%`. At `load: 40%` and above, the system never reached a")
+                .contains("at `30%`. At `load: 40%` and above, the system never reached a steady state")
                 .doesNotContain("900");
-        assertThat(answer(none)).contains("never reached a steady state").doesNotContain("rose");
+        assertThat(answer(none)).contains("The system never reached a steady state").doesNotContain("rose");
     }
 
     @Test
@@ -141,7 +140,7 @@ class CurveAnswerTest {
                 .overloaded();
 
         assertThat(answer(sweep))
-                .contains("ranged from 10.0 ms", "to 30.0 ms", "never reached a steady state")
+                .contains("ranged from 10.0 ms", "to 30.0 ms", "the system never reached a steady state")
                 .doesNotContain("900");
     }
 
@@ -164,7 +163,7 @@ class CurveAnswerTest {
         IntStream.of(1, 2, 3)
                 .forEach(i -> sweep.at(LOAD, i + "0%", COUNT, "" + i).p99(10 * i));
 
-        assertThat(answer(sweep)).endsWith("; along with load, count changes too.");
+        assertThat(answer(sweep)).endsWith("; `count` changes along with `load`.");
     }
 
     @Test
@@ -173,7 +172,7 @@ class CurveAnswerTest {
         IntStream.of(500, 5_000, 0)
                 .forEach(i -> sweep.at("nodes.raft.snapshotEvery", "" + i).p99(10 + i));
 
-        assertThat(answer(sweep)).contains("was 10.0 ms with `snapshotEvery: 0`, 510 ms with `");
+        assertThat(answer(sweep)).contains("was 10.0 ms with `snapshotEvery: 0`, 510 ms with `snapshotEvery: 500`");
     }
 
     @Test

@@ -55,7 +55,8 @@ class LiveReportTest {
 
         assertThat(LiveAnswer.of(SampleRuns.leaderCrash(), comparison))
                 .contains(
-                        "The p99 write latency was 18.0 ms live, 80.0 % higher than the simulated 10.0 ms"
+                        "The p99 write latency was 18.0 ms in the live run,"
+                                + " 80.0 % higher than the simulated 10.0 ms"
                                 + " (95 % CI +60.0 to +100.0 %). The ranking is not confirmed.");
         assertThat(LiveAnswer.of(run, comparison)).as("nothing in common").isEmpty();
         Map<Circumstance, String> etcd = Map.of(Circumstance.SYSTEM, "etcd 3.4.23");

@@ -105,7 +105,7 @@ class LiveVerdictTest {
         LiveComparison both =
                 single(compared("all.p50", 1, 0.03, Status.INSIDE), compared("read.p99", 1.8, 0.03, Status.OUTSIDE));
 
-        assertThat(LiveAnswer.of(named, both).orElseThrow()).startsWith("The p99 read latency was 1.80 ms live");
+        assertThat(LiveAnswer.of(named, both).orElseThrow()).startsWith("The p99 read latency was 1.80 ms in the live run");
         assertThat(summary(named, both)).contains("✗ The simulation is off for the p99 read latency.");
     }
 
@@ -122,7 +122,7 @@ class LiveVerdictTest {
     void agreementInOneMeasureDoesNotHideThatNothingWasAnswered() {
         LiveComparison dead = single(CLOSE, compared(Measures.THROUGHPUT, 0, 0, Status.OUTSIDE));
 
-        assertThat(LiveAnswer.of(RUN, dead).orElseThrow()).contains(" But the throughput was 0/s live");
+        assertThat(LiveAnswer.of(RUN, dead).orElseThrow()).contains(" However, the throughput was 0/s in the live run");
         assertThat(summary(RUN, dead)).contains("✗ The simulation is off for the throughput.");
     }
 
@@ -140,7 +140,7 @@ class LiveVerdictTest {
                 List.of());
 
         assertThat(LiveAnswer.of(RUN, single(CLOSE, none)).orElseThrow())
-                .contains(" But the throughput was 0/s live and 22");
+                .contains(" However, the throughput was 0/s in the live run and 22");
     }
 
     @Test
@@ -161,7 +161,7 @@ class LiveVerdictTest {
     void aValueWithoutAnIntervalClaimsAndPromisesNothing() {
         LiveComparison once = single(compared("all.p99", 1.55, 0, Status.UNDECIDED));
 
-        assertThat(LiveAnswer.of(PASSED, once).orElseThrow()).endsWith(" live and 1.00 ms in the simulation.");
+        assertThat(LiveAnswer.of(PASSED, once).orElseThrow()).endsWith(" in the live run and 1.00 ms in the simulation.");
         assertThat(summary(PASSED, once)).contains("too few").doesNotContain("should be enough");
     }
 
@@ -280,10 +280,10 @@ class LiveVerdictTest {
     void tooFewTrialsAreSaidOnceInPlaceOfIntervals() {
         LiveComparison vague = single(compared("all.p99", 1.55, 1.55, Status.UNDECIDED));
         assertThat(LiveAnswer.of(PASSED, vague).orElseThrow())
-                .endsWith(" was 1.55 ms live and 1.00 ms in the simulation.");
+                .endsWith(" was 1.55 ms in the live run and 1.00 ms in the simulation.");
         Screen screen = new Screen(new TextStyle(false, true, 300));
         new LiveText(PASSED, vague).addAll(screen);
-        assertThat(screen.render()).contains("× 1.55").doesNotContain("interval", "Too few");
+        assertThat(screen.render()).contains("× 1.55").doesNotContain("interval", "% CI", "Too few");
         assertThat(TextReport.render(PASSED, Optional.of(vague), screen.style()))
                 .containsOnlyOnce("too few")
                 .doesNotContain("% interval", "% CI");

@@ -53,8 +53,8 @@ class LoadCurvesTest {
 
         assertThat(answer())
                 .isEqualTo(
-                        "3 nodes had the highest throughput, 3,000 ops/s. The bottleneck at peak load was the"
- + " leader's CPU, at 98 % utilisation (`nodes.cpu`).");
+                        "The variant with 3 nodes had the highest throughput, 3,000 ops/s. The bottleneck at peak"
+                                + " load was the leader's CPU, at 98 % utilisation (`nodes.cpu`).");
         assertThat(text())
                 .contains(
                         "\n3 3,000/s 1.33 ms 4 the leader's CPU, 98 %\n5 2,000/s 2.00 ms 4 ", "\n3 98 % (20 %)");
@@ -66,7 +66,7 @@ class LoadCurvesTest {
 
         assertThat(answer())
                 .contains("reached 3,000 ops/s", "had not levelled off at `clients: 4`")
-                .doesNotContain("carry", "bottleneck");
+                .doesNotContain("throughput levelled off", "bottleneck");
         assertThat(text()).contains("≥ 3,000/s");
         assertThat(HtmlReport.render(sweep.run())).containsPattern("(?s)<figure class=.lead.*>Highest throughput</h2>.*>Curves</h2></summary>");
     }
@@ -76,7 +76,7 @@ class LoadCurvesTest {
         curve(3, 1_000, 900, 990, 990);
         curve(5, 10_000, 200, 400, 800);
 
-        assertThat(answer()).contains("The curve with count = 5 had not levelled off");
+        assertThat(answer()).contains("The variant with 5 nodes had not levelled off");
     }
 
     @Test
@@ -99,7 +99,7 @@ class LoadCurvesTest {
         curve(3, 1_000, 900, 990, 990);
         curve(5, 1_000, 800, 991, 991);
 
-        assertThat(answer()).contains("on every curve").doesNotContain("count");
+        assertThat(answer()).contains("on every curve").doesNotContain("count", "3 nodes", "5 nodes");
     }
 
     @Test
@@ -142,7 +142,7 @@ class LoadCurvesTest {
                 .hasSize(2)
                 .flatExtracting(LineChart.Plot::lines)
                 .hasSize(9)
-                .allMatch(line -> line.name().contains("leader's processor"));
+                .allMatch(line -> line.name().contains("leader's CPU"));
         assertThat(Figures.of(sweep.run(), Optional.empty()).pictures()).containsKeys(FIGURE + ".png", FIGURE + ".pdf");
     }
 

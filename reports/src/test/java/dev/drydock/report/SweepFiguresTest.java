@@ -293,7 +293,7 @@ class SweepFiguresTest {
             assertThat(hatching.get(i)).isCloseTo(Double.parseDouble(lastCell[i % 2]), within(60.0));
         }
         assertThat(files(points).keySet()).contains(OVER_LOAD).noneMatch(name -> name.matches(".*(heat|count).*"));
-        assertThat(files(points).get(CAPTION)).contains("Along with load, count changes too.");
+        assertThat(files(points).get(CAPTION)).contains("\"count\" changes along with \"load\".");
     }
 
     @Test

@@ -67,14 +67,14 @@ class WinnersTest {
             assertThat(Contest.of(run).getFirst().rows())
                     .extracting(Contest.Row::name)
                     .containsExactly("right", "wrong");
-            assertThat(List.of(text(run), HtmlReport.render(run)))
+            assertThat(List.of(text(run), HtmlReport.render(run).replaceAll("</?code>", "`")))
                     .allSatisfy(shown -> assertThat(shown)
                             .contains(
                                     "`right` ranked first",
                                     failure.failedAsExpected()
                                             ? "`wrong` failed a check (linearizable)"
                                             : "With `wrong`, the history is not linearizable")
-                            .doesNotContain("has the lowest", "★ wrong", "★ 10", ">★<"));
+                            .doesNotContain("had the lowest", "★ wrong", "★ 10", ">★<"));
             assertThat(json(run))
                     .contains("winner=null", "drawback=failed a check")
                     .doesNotContain("finding=better");
@@ -165,7 +165,7 @@ class WinnersTest {
         variant("b", 30, 10, 20);
 
         assertThat(text(compared(P99)))
-                .contains("`a` and `b` are tied on p99", "cannot distinguish `a` from `b`")
+                .contains("`a` and `b` are tied on p99 latency", "cannot distinguish `a` from `b`")
                 .doesNotContain("the same", "no difference");
     }
 
@@ -198,7 +198,7 @@ class WinnersTest {
         variant("twin", 10, 30, 20);
         variant("b", 31, 10, 20);
 
-        assertThat(text(sweep.run())).containsPattern("too few to rank them \\(try --trials \\d+ to tell a from b\\)");
+        assertThat(text(sweep.run())).containsPattern("too few trials to rank them \\(try --trials \\d+ to tell `a` from `b`\\)");
     }
 
     @Test
@@ -217,7 +217,7 @@ class WinnersTest {
         variant("b", 31, 10, 20);
 
         assertThat(text(sweep.run()))
-                .containsPattern("too few to tell whether policy matters \\(try --trials \\d+\\)")
+                .containsPattern("too few trials to tell whether `policy` matters \\(try --trials \\d+\\)")
                 .doesNotContain("no significant");
     }
 

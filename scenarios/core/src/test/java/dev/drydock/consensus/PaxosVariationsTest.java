@@ -130,7 +130,7 @@ class PaxosVariationsTest {
                 "network.latency=2ms",
                 "nodes.multi-paxos={ " + options + " }");
 
-        assertThat(Answer.of(run.run(), Optional.empty()).orElseThrow()).contains(key + ")");
+        assertThat(Answer.of(run.run(), Optional.empty()).orElseThrow()).contains("(`" + key + "`)");
     }
 
     @Test

@@ -172,7 +172,7 @@ class ShardsTest {
                 "nodes.group.protocol=" + protocol);
         assertThat(crashed.get(Measures.LOST_OPERATIONS)).isZero();
         assertThat(crashed.get(Measures.OUTAGE)).isBetween(protocol.equals("epaxos") ? 0.1e9 : 1e9, 1.1e9);
-        assertThat(crashed.causes()).contains("the node that was asked was down");
+        assertThat(crashed.causes()).contains("the contacted node was down");
         assertThat(crashed.record().measures()).doesNotContainKeys(Measures.RECOVERY, Measures.FIRST_LEADER);
     }
 
@@ -183,8 +183,7 @@ class ShardsTest {
         assertThat(Answer.of(ScenarioRun.of(IDLE, settings.split("; ", -1)).run())
                         .orElseThrow())
                 .startsWith(
-                        "In the worst shard, the longest outage was 2.00 s or more, and one outlasted its trial."
- + " 16.")
+                        "In the worst shard, the longest outage was 2.00 s or more, and one outlasted its trial")
                 .containsPattern("no majority was running, in [2-5] of 12 shards");
     }
 

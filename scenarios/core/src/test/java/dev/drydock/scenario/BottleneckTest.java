@@ -346,7 +346,7 @@ class BottleneckTest {
         assertThat(trial.bottlenecks())
                 .singleElement()
                 .satisfies(
-                        found -> assertThat(found.load()).matches("store gets 1\\d\\d/s from web and can serve 100/s"));
+                        found -> assertThat(found.load()).matches("`store` gets 1\\d\\d/s from web and can serve 100/s"));
     }
 
     @Test

@@ -39,13 +39,13 @@ class BottlenecksTest {
         String one = "arrivals: { closed: { clients: 1 } }";
         return Stream.of(
                 arguments(
-                        "the leader's processor",
+                        "the leader's CPU",
                         "nodes.cpu",
                         "group: { protocol: multi-paxos, count: 9 }, " + CPU,
                         MANY,
                         ""),
                 arguments("the leader's CPU", "nodes.cpu", RAFT + CPU, "arrivals: { poisson: 1000/s }", ""),
-                arguments("several nodes, at", "nodes.cpu", "group: { protocol: epaxos }, " + CPU, MANY, ""),
+                arguments("the CPU on several nodes", "nodes.cpu", "group: { protocol: epaxos }, " + CPU, MANY, ""),
                 arguments(
                         "a follower's CPU",
                         "faults",
@@ -60,10 +60,10 @@ class BottlenecksTest {
                         RAFT + "cpu: { perMessage: 1ms, sharedCores: 1 }",
                         MANY,
                         ""),
-                arguments("the leader's network card", "network.bandwidth", RAFT, MANY + LARGE, NARROW),
+                arguments("the leader's network interface", "network.bandwidth", RAFT, MANY + LARGE, NARROW),
                 arguments("network interface", "network.bandwidth", CHAIN, MANY + LARGE, NARROW),
                 arguments(
-                        "was one of the leader",
+                        "one of the leader's links",
                         "network.links",
                         spread,
                         MANY + LARGE + ", clients: { place: a }",
@@ -82,7 +82,7 @@ class BottlenecksTest {
                         MANY,
                         ""),
                 arguments(
-                        "several nodes, at",
+                        "the disk on several nodes",
                         "nodes.disk.bandwidth",
                         RAFT + "disk: { sync: 1ms, bandwidth: 5MB/s }",
                         MANY + LARGE,
@@ -107,7 +107,7 @@ class BottlenecksTest {
                         NARROW),
                 arguments("too few clients", "batchDelay", RAFT + "raft: { batchDelay: 30ms }", MANY, ""),
                 arguments("too few clients", "nodes.cpu.perSync", RAFT + "cpu: { perSync: 20ms }", MANY, ""),
-                arguments("processor", "nodes.cpu.perApply", RAFT + "cpu: { perApply: 1ms }", MANY, ""),
+                arguments("CPU", "nodes.cpu.perApply", RAFT + "cpu: { perApply: 1ms }", MANY, ""),
                 arguments("the offered load", "", RAFT + CPU, "arrivals: { poisson: 100/s }", ""),
                 arguments("no node saturated", "maxPending", RAFT + "raft: { maxPending: 2 }", MANY, SLOW));
     }
@@ -169,7 +169,7 @@ class BottlenecksTest {
 
         assertThat(Answer.of(run).orElseThrow()).contains("the leader's network interface", "network.bandwidth");
         assertThat(millis(run, "handover")).isZero();
-        assertThat(why(run)).contains("operator's tasks", "add n4");
+        assertThat(why(run)).contains("operator tasks", "add n4");
     }
 
     @Test

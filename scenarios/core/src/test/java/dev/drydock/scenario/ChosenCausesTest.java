@@ -132,8 +132,9 @@ class ChosenCausesTest {
         RunRecord failed = run(scenario + "expect: [ errors < 1% ]", 2);
 
         assertThat(Answer.of(failed).orElseThrow()).endsWith("the crashed server s1.");
-        assertThat(reason(failed)).endsWith("s1 (`balancer.health` is not set)");
-        assertThat(Answer.of(run(scenario + "answer: errors", 2)).orElseThrow()).contains(reason(failed));
+        assertThat(reason(failed)).endsWith("s1 (balancer.health: not set)");
+        assertThat(Answer.of(run(scenario + "answer: errors", 2)).orElseThrow())
+                .contains("they went to the crashed server s1 (`balancer.health` is not set)");
     }
 
     private static String reason(RunRecord run) {

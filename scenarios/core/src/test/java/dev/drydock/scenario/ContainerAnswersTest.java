@@ -66,7 +66,7 @@ class ContainerAnswersTest {
     @Test
     void aLimitThatSlowsTheAutoscalerForAWhileExplainsTheLossesOfThatWhile() {
         assertThat(scaled("10m", "cpu: 0.2, cpuLimit: 0.2, autoscale: { max: 20, cpu: 60% }", API.formatted(8)))
-                .contains("the autoscaler added few replicas at a time");
+                .contains("the autoscaler scaled up slowly");
     }
 
     @Test
@@ -90,7 +90,8 @@ class ContainerAnswersTest {
         """)
     void replicasThatFitNowhereAreNotSaidToBeStarting(String orchestrator, String containers, String why) {
         assertThat(answer(run("10s", "count: 1, cpu: 2, memory: 8GiB", orchestrator, containers, API.formatted(5))))
-                .contains("` pod could be scheduled: ", why);
+                .containsPattern("no `web` (pod|container) could be scheduled: ")
+                .contains(why);
     }
 
     @ParameterizedTest

@@ -221,10 +221,10 @@ class CpuUseTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "cpu: 1 | 60% | 5ms, holdsCore: true, calls: [ { service: bank } ] | 2 | saw CPU use of \\d+ %, as the threads wait for bank \\(autoscale.cpu: 60%\\)",
-                "cpu: 2 | 60% | 60ms | 1 | saw CPU use of \\d+ %, as servers.cores gives a replica 1 thread",
-                "cpu: 0.5, cpuLimit: 0.5 | 95% | 60ms | 4 | saw CPU use of \\d+ %, as a cpuLimit of 0.5 caps it",
-                "cpu: 0.1, cpuLimit: 0.1 | 80% | 150ms | 4 | added few replicas at a time, with CPU use capped at \\d+ % \\(cpuLimit\\)"
+                "cpu: 1 | 60% | 5ms, holdsCore: true, calls: [ { service: bank } ] | 2 | saw CPU use of \\d+ %, as the threads wait for bank \\(`autoscale.cpu: 60%`\\)",
+                "cpu: 2 | 60% | 60ms | 1 | saw CPU use of \\d+ %, as `servers.cores` gives a replica 1 thread",
+                "cpu: 0.5, cpuLimit: 0.5 | 95% | 60ms | 4 | saw CPU use of \\d+ %, as a `cpuLimit` of 0.5 caps it",
+                "cpu: 0.1, cpuLimit: 0.1 | 80% | 150ms | 4 | scaled up slowly with CPU use capped at \\d+ % \\(`cpuLimit`\\)"
             })
     void theAnswerSaysWhatHidTheLoadFromTheAutoscaler(String cpu, String target, String work, int threads, String why) {
         String bank = work.contains("bank")

@@ -235,6 +235,6 @@ class EndingsTest {
 
         assertThat(RunVerdict.isAsExpected(run)).isTrue();
         assertThat(RunOutcome.sentence(run, true))
-                .containsPattern("With .*2, api is down at the end, with no server that answers\\.$");
+                .containsPattern("With `count: 2`, api is down at the end, with no server that answers\\.$");
     }
 }

@@ -50,13 +50,14 @@ class HotMachinesTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                PILED + "answer=shards.load.imbalance | Machine m1 led 12 shards, against 4 on average",
+                PILED + "answer=shards.load.imbalance | Machine m1 led 12 shards, versus an average of 4",
                 PILED + "nodes.cpu.perRequest=3.6ms; answer=write.p99 | Machine m1 was 100 % busy: it led 12 shards",
                 SPREAD + "answer=shards.load.imbalance | about even",
                 SPREAD
                         + "workload.keys={zipf: {count: 1200, exponent: 1}}; answer=shards.load.max | led shard 1, which got",
                 SPREAD
-                        + "workload.keys={uniform: 1}; machines.cpu=4; nodes.cpu.perRequest=3.6ms; answer=throughput | the one core",
+                        + "workload.keys={uniform: 1}; machines.cpu=4; nodes.cpu.perRequest=3.6ms; answer=throughput"
+                        + " | saturated its single core",
                 SPREAD
                         + "workload.arrivals={closed: {clients: 60}}; nodes.cpu.perRequest=5ms; answer=throughput |"
  + " All machines were nearly saturated",
@@ -69,7 +70,7 @@ class HotMachinesTest {
  + " cpu: 1, zone: c}]}; nodes.cpu.perMessage=500us; answer=shards.busy.max | m1 held 12"
  + " replicas, versus an average of 5.1",
                 "workload.arrivals={closed: {clients: 30}}; nodes.disk={sync: 5ms, groupCommit: false}; answer=throughput | waited for disks",
-                "nodes.group.shards.count=1; measure.trials=4; answer=shards.load.max | (which varies)",
+                "nodes.group.shards.count=1; measure.trials=4; answer=shards.load.max | Each trial's busiest machine",
                 PILED
                         + "machines.count=12; workload.keys={zipf: {count: 1200, exponent: 1}}; faults=[{at: 500ms, for: 2s, crash: all}]; answer=shards.load.max | led shard 1,",
                 "nodes.group.shards.count=1; answer=shards.load.max | fewer leaders than machines",
@@ -138,7 +139,7 @@ class HotMachinesTest {
                 "machines.cpu=8; nodes.cpu.perRequest=10ms; workload.keys={zipf: {count: 1200, exponent: 1.6}};"
                         + " workload.timeout=200ms; workload.giveUp=1s; nodes.raft.electionTimeout=5s..6s; measure.trials=2; answer=shards.busy.max");
 
-        assertThat(Answer.of(run).orElseThrow()).contains("the one core").doesNotContain("no progress");
+        assertThat(Answer.of(run).orElseThrow()).contains("saturated its single core").doesNotContain("no progress");
     }
 
     @ParameterizedTest
@@ -236,7 +237,7 @@ class HotMachinesTest {
         assertThat(measures(run))
                 .containsKey("shards.load.max")
                 .doesNotContainKeys("shards.leaders.max", ShardMeasures.LEADERLESS_MAX);
-        assertThat(MachineFigures.of(run).getFirst().picture().svg()).contains("Load (1/s)");
+        assertThat(MachineFigures.of(run).getFirst().picture().svg()).contains("Load (per second)");
     }
 
     @Test

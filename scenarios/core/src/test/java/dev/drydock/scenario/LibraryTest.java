@@ -197,7 +197,7 @@ class LibraryTest {
         assertThat(findings.caveats())
                 .extracting(Finding::kind)
                 .doesNotContain(Finding.Kind.NOT_CHECKED, Finding.Kind.NO_VALUE);
-        assertThat(answer).doesNotContain("could not be decided");
+        assertThat(answer).doesNotContain("could not be decided", "inconclusive");
         assertThat(answer.split("\\. ", 2)[0]).doesNotContain("up to", "at most", "at least");
         for (VariantRecord variant : run.variants()) {
             assertThat(variant.verdicts())

@@ -207,9 +207,9 @@ class MessageCausesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        type: classic                    | again and again, for ever                   | 0
-        type: quorum, version: 4.3       | again and again, for ever                   | 0
-        type: quorum, delivery-limit: 2  | again and again, up to the delivery-limit   | 2
+        type: classic                    | on every attempt                     | 0
+        type: quorum, version: 4.3       | on every attempt                     | 0
+        type: quorum, delivery-limit: 2  | repeatedly, up to the delivery-limit | 2
         """)
     void aJobThatOutlastsTheTimeoutIsSaidToRepeat(String queue, String words, double deadLetters) {
         TrialRecord trial = trial("""
@@ -220,7 +220,7 @@ class MessageCausesTest {
 
         assertThat(List.copyOf(amounts(trial, "redelivered").keySet()))
                 .singleElement()
-                .satisfies(cause -> assertThat(cause.reason()).contains("ran " + words));
+                .satisfies(cause -> assertThat(cause.reason()).contains("timed out " + words));
         assertThat(trial.measures().getOrDefault("deadLetters", 0.0)).isEqualTo(deadLetters);
         assertThat(trial.measures().get("redelivered") > 50).isEqualTo(deadLetters == 0);
     }

@@ -411,7 +411,8 @@ class OperationCausesTest {
         assertThat(median(oneKey, "replication")).isGreaterThan(199e6);
         assertThat(oneKey.times().getFirst().largest().cause().reason())
                 .isEqualTo(
-                        "waiting for messages between the nodes, with further rounds where commands conflict on workload.keys (network.latency)");
+                        "on round trips between nodes, including extra rounds for conflicting commands"
+                                + " (network.latency)");
         assertThat(raft.times().getFirst().parts())
                 .extracting(part -> part.cause().reason())
                 .contains("on round trips between nodes (network.latency)");

@@ -19,10 +19,10 @@ class PlantedHeatTest {
         SLOW_MACHINE("m1 .* of the average processing power"),
         SLOW_FAULT("slow.*m1|m1.*slow"),
         HOT_KEY("shard \\d+, which got"),
-        HOT_KEY_ON_MANY_CORES("Shard \\d+ got .* the one core"),
+        HOT_KEY_ON_MANY_CORES("Shard \\d+ got .* saturated its single core"),
         UNEVEN_LEADERS("m1 .* led [\\d.]+ shards"),
-        LITTLE_CAPACITY("All machines were about full"),
-        LITTLE_CAPACITY_BESIDE_A_SLOWER_MACHINE("All machines were about full"),
+        LITTLE_CAPACITY("All machines were nearly saturated"),
+        LITTLE_CAPACITY_BESIDE_A_SLOWER_MACHINE("All machines were nearly saturated"),
         LOST_MACHINE("With 1 machine down");
 
         private final String words;

@@ -152,7 +152,7 @@ class RabbitMqVersionsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             version: 4.3, prefetch: 3              | true  | in RabbitMQ 4.3 only quorum queues have a consumer_timeout
-            version: 4.3, type: quorum, nack: true | false | a nack does not count towards delivery-limit
+            version: 4.3, type: quorum, nack: true | false | does not count nacks towards delivery-limit
             type: quorum                           | false | the default delivery-limit of 20
             """)
     void aCauseNamesTheRuleOfTheVersion(String rabbitmq, boolean hung, String words) {
@@ -198,7 +198,7 @@ class RabbitMqVersionsTest {
         assertThat(Answer.of(run).orElseThrow().replace('\u00a0', ' '))
                 .contains("`delivery-limit` is not set")
                 .doesNotContain("too few");
-        assertThat(String.join(" ", Answer.to(run, Optional.empty()).rest())).contains(".3 does not count");
+        assertThat(String.join(" ", Answer.to(run, Optional.empty()).rest())).contains("does not count nacks");
         assertThat(run.systems()).containsEntry("RabbitMQ", "3.12, 4.0 and 4.3");
     }
 

@@ -89,7 +89,7 @@ class ScalingCausesTest {
         assertThat(Answer.of(run).orElseThrow()).contains(words);
         assertThat(Answer.to(run, Optional.empty()).rest())
                 .anyMatch(sentence ->
-                        sentence.startsWith("With too few replicas, requests") && sentence.contains("timed out"));
+                        sentence.startsWith("While there were too few replicas, requests") && sentence.contains("timed out"));
         assertThat(Answer.of(RunFolder.open(folder.resolve("run")).read())).isEqualTo(Answer.of(run));
     }
 

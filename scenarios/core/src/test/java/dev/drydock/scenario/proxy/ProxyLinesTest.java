@@ -61,7 +61,7 @@ class ProxyLinesTest {
         assertThat(TextReport.render(stored, new TextStyle(false, true, 80, 24)).replace('\n', ' '))
                 .contains(texts);
         assertThat(JsonReport.of(stored, null)).contains(texts);
-        assertThat(HtmlReport.render(stored)).contains(texts);
+        assertThat(HtmlReport.render(stored).replaceAll("</?code>", "`")).contains(texts);
     }
 
     @ParameterizedTest
@@ -174,7 +174,7 @@ class ProxyLinesTest {
 
         isShownAfterStoring(
                 failed.withCures(new CureSearch(run, failed, CureBudget.SMALL).run()),
-                "With the lines for nginx",
+                "With these nginx settings",
                 "proxy_next_upstream error timeout http_500;");
     }
 

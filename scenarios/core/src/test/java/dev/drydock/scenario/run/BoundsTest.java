@@ -140,15 +140,15 @@ class BoundsTest {
         RunRecord run = run(TWO + OVERLOADED, "front.errors < 1%");
 
         assertThat(RunOutcome.word(run)).isEqualTo("Passed.");
-        assertThat(RunOutcome.sentence(run, true)).endsWith("held. No steady state was reached in api.");
+        assertThat(RunOutcome.sentence(run, true)).endsWith("No steady state was reached in api.");
         assertThat(run.warnings()).isEmpty();
     }
 
     @Test
     void theLastLineSaysHowCloseItWasUnlessTheRunFailsAnyway() {
         double mean = first(TIMES_OUT, "errors < 100%").grounds().mean().value();
-        String met = "`errors < " + (100 * mean + 0.02) + "%";
-        String missed = "`errors < " + (100 * mean - 0.02) + "%";
+        String met = "errors < " + (100 * mean + 0.02) + "%";
+        String missed = "errors < " + (100 * mean - 0.02) + "%";
 
         assertThat(RunOutcome.sentence(run(TIMES_OUT, met), true))
                 .contains("Too close to call: `" + met + "` measured", "--trials");

@@ -163,14 +163,14 @@ class OwnCausesTest {
         assertThat(told(run("sweep={gate.locked: [0, 47, 40]}")))
                 .contains(
                         "at `47`. With `locked: 47`, visitors failed because =the gate was locked.",
-                        "to `locked: 0` cut visitors at a <locked> gate from 4.70 % to 0.");
+                        "Switching to `locked: 0` cut visitors at a <locked> gate from 4.70 % to 0.");
     }
 
     @Test
     void aVariantThatOnlyTradesOneCauseForAnotherIsNoCure() throws IOException {
         assertThat(told(run("sweep={gate: {shut: {locked: 50}, open: {locked: 0, full: 48}}}")))
                 .contains("with `shut`. With `gate: shut`, visitors failed because")
-                .doesNotContain("fall from");
+                .doesNotContain("Switching to");
     }
 
     private static RunRecord faults(String sweep) {
@@ -200,8 +200,8 @@ class OwnCausesTest {
     void anotherFaultThatLosesRequestsInItsOwnWayIsNoCure() {
         assertThat(told(faults("frozen: [ { at: 5s, pause: s2 } ]")))
                 .contains("frozen server")
-                .doesNotContain("fall from");
-        assertThat(told(faults("none: []"))).contains("servers from");
+                .doesNotContain("Switching to");
+        assertThat(told(faults("none: []"))).contains("Switching to `faults: none` cut");
     }
 
     @Test
@@ -227,8 +227,8 @@ class OwnCausesTest {
         RunRecord shorter = ScenarioRun.of(new ScenarioText("x.yaml", scenario.formatted("pause")))
                 .run();
 
-        assertThat(told(another)).doesNotContain("fall from");
-        assertThat(told(shorter)).contains("api from");
+        assertThat(told(another)).doesNotContain("Switching to");
+        assertThat(told(shorter)).contains("Switching to `servers: other` cut");
     }
 
     @Test
@@ -277,7 +277,7 @@ class OwnCausesTest {
                         new ScenarioText("x.yaml", scenario + "  queues.jobs.poison.at: [[3s, 4s], []]"))
                 .run();
 
-        assertThat(Answer.of(moved).orElseThrow()).doesNotContain("fall from");
+        assertThat(told(moved)).doesNotContain("Switching to");
         assertThat(starred(moved)).doesNotContain("errors", "deadLetters");
         assertThat(starred(cured)).contains("errors", "deadLetters");
     }
@@ -291,8 +291,8 @@ class OwnCausesTest {
 
     @Test
     void aSmallDifferenceOrOneOfFewEventsIsNoCure() throws IOException {
-        assertThat(answer("sweep={gate.locked: [40, 30]}")).doesNotContain("fall from");
-        assertThat(answer("sweep={gate.locked: [3, 0]}\nmeasure.trials=1")).doesNotContain("fall from");
+        assertThat(told(run("sweep={gate.locked: [40, 30]}"))).doesNotContain("Switching to");
+        assertThat(told(run("sweep={gate.locked: [3, 0]}\nmeasure.trials=1"))).doesNotContain("Switching to");
     }
 
     @Test
@@ -306,8 +306,8 @@ class OwnCausesTest {
                 sweep={services.api.servers.count: [3, 30]}
                 measure.confidence=""";
 
-        assertThat(told(run(crowded + "80%"))).contains("api from");
-        assertThat(told(run(crowded + "99.9%"))).contains("because").doesNotContain("fall from");
+        assertThat(told(run(crowded + "80%"))).contains("Switching to `count: 30` cut");
+        assertThat(told(run(crowded + "99.9%"))).contains("because").doesNotContain("Switching to");
     }
 
     @Test

@@ -170,7 +170,7 @@ class WorkloadKindsTest {
         Records.write(run, null, trial.history(), folder);
 
         assertThat(Answer.of(run).orElseThrow())
-                .startsWith("Every node ended with what clients added")
+                .startsWith("All nodes converged on the values that clients added")
                 .contains("messages between servers")
                 .doesNotContain("no noticeable harm");
         assertThat(TextReport.render(run, TextStyle.PLAIN)).containsIgnoringCase("stable latency");

@@ -70,6 +70,6 @@ class ConditionsTest {
     @Test
     void lossesAreTheReasonOnlyIfTheBoundIsNot() {
         assertThat(judge(200, 50, 50, 0.4, TAIL).reason()).contains("% of requests");
-        assertThat(judge(200, 150, 150, 0.4, TAIL).reason()).doesNotContain("% of the requests");
+        assertThat(judge(200, 150, 150, 0.4, TAIL).reason()).doesNotContain("% of requests");
     }
 }
