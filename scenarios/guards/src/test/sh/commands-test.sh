@@ -132,7 +132,8 @@ measure: { trials: 6, warmup: 2s }
 YAML
 plugins
 ends 0 drydock compare service.yaml --plugin target/mine.jar --policies random,my-choice --out compared --no-report --json
-holds '(.answer | startswith("my-choice has the lowest")) and all(.variants[]; .measures.goodput.min > 350)'
+# shellcheck disable=SC2016 # The backticks are part of the answer.
+holds '(.answer | startswith("`my-choice` had the lowest")) and all(.variants[]; .measures.goodput.min > 350)'
 ends 0 drydock run mine/scenario.yaml --plugin target/mine.jar --trials 1 --out plugged --no-report --json
 holds 'all(.variants[]; .measures.throughput.min > 40)'
 

@@ -111,7 +111,7 @@ if [ -e model.yaml ]; then
   grep -qE '[0-9]+ journal syncs' model.yaml || fail "the model must have the disk"
   prints '^Model: model.yaml'
 else
-  complains 'no model was written, because it fits'
+  complains 'no model was written, because it makes the simulation less accurate'
 fi
 
 policies=(policies-on-eight-servers "${shortened[@]}" --set 'services.api.balancer.policy=[random, least-outstanding]')

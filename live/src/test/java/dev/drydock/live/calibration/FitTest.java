@@ -126,7 +126,7 @@ class FitTest {
         assertThat(start(starts).fitted().orElseThrow().count()).isEqualTo(5);
 
         starts.add(new Sampled(Kind.START, "n2", 2, List.of(900 * (long) MS)));
-        assertThat(start(starts).about()).doesNotContain("same time");
+        assertThat(start(starts).about()).doesNotContain("simultaneous");
         assertThat(start(starts).value()).isEqualTo("900ms");
     }
 

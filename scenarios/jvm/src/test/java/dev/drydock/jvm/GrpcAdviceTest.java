@@ -31,7 +31,7 @@ class GrpcAdviceTest {
         assertThat(causeOfErrors(
                         "name: outlier_detection_experimental, config: { interval: 1s, failurePercentageEjection:"
                                 + " { minimumHosts: 2, requestVolume: 3 }, childPolicy: [{ round_robin: {} }] }"))
-                .endsWith("which the policy kept in use (balancer.policy)");
+                .endsWith("which the policy kept choosing (balancer.policy)");
         assertThat(causeOfErrors("name: round_robin")).endsWith("(balancer.health: not set)");
     }
 

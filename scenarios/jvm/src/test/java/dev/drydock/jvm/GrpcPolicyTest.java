@@ -340,7 +340,7 @@ class GrpcPolicyTest {
         assertThat(Answer.of(own("nothing").run()).orElseThrow()).endsWith("Trial 1 ran twice with the same events.");
         try {
             RunRecord leaking = own("leak").run();
-            assertThat(Answer.of(leaking).orElseThrow()).contains("ran twice had different events");
+            assertThat(Answer.of(leaking).orElseThrow()).contains("runs of one trial differed");
             assertThat(Variants.verdict(leaking.variants().getFirst(), Checks.REPEATABLE)
                             .orElseThrow()
                             .detail())
@@ -393,7 +393,7 @@ class GrpcPolicyTest {
     void theOverloadOfPickFirstIsThatOfThePolicy() {
         RunRecord run = busy("name: pick_first", "services.api.work={ exponential: 9ms }", "duration=30s");
 
-        assertThat(Answer.of(run).orElseThrow()).contains("(balancer.policy)").doesNotContain("connections.mode");
+        assertThat(Answer.of(run).orElseThrow()).contains("(`balancer.policy`)").doesNotContain("connections.mode");
         assertThat(LimitNotes.versions(run).orElseThrow()).endsWith("for the connections.");
     }
 

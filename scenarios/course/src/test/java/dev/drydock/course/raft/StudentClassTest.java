@@ -143,7 +143,7 @@ class StudentClassTest {
                 .build();
         assertThat(built.reason())
                 .contains(
-                        "Warning: The clock that is read at Raft.java:10, Raft.java:20 stands still",
+                        "Warning: The clock that is read at Raft.java:10, Raft.java:20 is frozen",
                         "Warning: Each server has its own copy of the static Raft.debug, Raft.lines, Raft.HALVES, and");
         assertThat(built.isPassed()).isTrue();
         assertThat(logger.getHandlers()).hasSize(1);

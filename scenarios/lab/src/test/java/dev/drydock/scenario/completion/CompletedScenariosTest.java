@@ -31,7 +31,8 @@ class CompletedScenariosTest {
 
     /** Texts, quantities, and names that the author of the scenario chose. */
     private static final String FREE =
-            "scenario|about|model|(services|queues) KEY|nodes\\.containers KEY|sweep\\..* KEY|.*\\.labels KEY|.*(file|columns|image\\.name)";
+            "scenario|about|model|(services|queues) KEY|nodes\\.containers KEY|sweep\\..* KEY|.*\\.labels KEY"
+                    + "|figures\\.names( KEY|\\..*)|.*(file|columns|image\\.name)";
 
     private static final List<Word> WORDS = words();
 

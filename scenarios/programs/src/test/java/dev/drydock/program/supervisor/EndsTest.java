@@ -55,7 +55,7 @@ class EndsTest {
                 .isEqualTo(
                         new Turn.End(
                                 Turn.Kind.LOOPED,
-                                "used 1 s of processor time without waiting. Virtual time passes only while all threads wait, so a loop must sleep or block"));
+                                "used 1 s of CPU time without waiting. Virtual time passes only while all threads wait, so a loop must sleep or block"));
         assertThat(session.output).containsExactly("before");
     }
 

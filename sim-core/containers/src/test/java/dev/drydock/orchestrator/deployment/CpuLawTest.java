@@ -93,7 +93,7 @@ class CpuLawTest {
     void eachContainerGetsAllCoresForOneSecond() {
         assertBroken(
                 verdict(0, 1, () -> new Processor(simulation, 2_000).add(1, Optional.empty())),
-                "machine m1 used 2.00 s of processor time in 500 ms, but its cores allow 1.00 s");
+                "machine m1 used 2.00 s of CPU time in 500 ms, but its cores allow 1.00 s");
     }
 
     @Test
@@ -107,7 +107,7 @@ class CpuLawTest {
     void theLimitIsForgottenForOneSecond() {
         assertBroken(
                 verdict(500, 1, () -> twoCores.add(1, Optional.empty())),
-                "a container of web used 500 ms of processor time in 500 ms, but its quota allows 300 ms");
+                "a container of web used 500 ms of CPU time in 500 ms, but its quota allows 300 ms");
     }
 
     @Test

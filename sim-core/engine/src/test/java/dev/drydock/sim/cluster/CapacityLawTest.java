@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CapacityLawTest {
     @ParameterizedTest
     @CsvSource({
-        "110, 1000, 1000, 1000, processor",
+        "110, 1000, 1000, 1000, CPU",
         "100, 1200, 1000, 1000, disk",
         "100, 1000, 500, 1000, disk",
         "100, 1000, 1000, 900, card"
