@@ -106,7 +106,7 @@ public final class CapacityLaw {
                                 : Verdict.held(
                                         Checks.CAPACITY,
                                         new Evidence(checked, "resource"),
-                                        "no CPU, card, link or disk did more than it can (%s)"));
+                                        "no CPU, network interface, link or disk did more than it can (%s)"));
     }
 
     private void checkNode(ClusterSpec spec, SimNode<?, ?> node, Network network, double nanos) {

@@ -142,7 +142,7 @@ public final class ServerMeter {
                                 Measures.UTILISATION,
                                 "Utilisation",
                                 "Share of time in which the servers' cores were busy. In containers these are threads, which are also"
-                                        + " busy while they are throttled or wait for a core; see cpu for the CPU.")
+                                        + " busy while they are throttled or wait for a core; the measure cpu shows CPU use.")
                         .preferring(Better.NEITHER)
                         .stated("servers were busy %s of the time")
                         .ranked(130)
