@@ -52,8 +52,8 @@ class CuresShownTest {
     void aCureHasItsNumberItsPriceAndItsCommand() {
         assertThat(TextReport.render(cured("a=[1, 2]", 1), NARROW)).endsWith("""
                 The cause is `crash: n1` at 10s (`faults[0]`). Without it, the run passed.
-                With `a: [1, 2]`, the wait fell to 27.0 ms, and the run passed. However, the
-                loss rose from 0 % to 2 %.
+                With `a: [1, 2]`, the wait fell to 27.0 ms on average, and the run passed.
+                However, the loss rose from 0 % to 2 %.
                   drydock run my.yaml --set 'a=[1, 2]'
                 """);
     }

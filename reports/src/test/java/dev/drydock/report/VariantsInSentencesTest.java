@@ -100,7 +100,7 @@ class VariantsInSentencesTest {
         VariantRecord plain = run.variants().getFirst();
         SettingWords words = new SettingWords(run);
 
-        assertThat(Answer.of(run).orElseThrow()).contains("10.0 ms with the default settings");
+        assertThat(Answer.of(run).orElseThrow()).contains("10.0 ms with the default settings to 30.0 ms");
         assertThat(words.of(plain, List.of(LOAD))).isEqualTo("the default settings");
         assertThat(words.subject(List.of(plain))).isEqualTo("the variant with the default settings");
     }

@@ -58,14 +58,14 @@ class WinnerCauseTest {
     @Test
     void theWinnerCutsAWait() {
         assertThat(ranked(run(waiting("random", 90), waiting("round-robin", 40), waiting("jsq", 5)), P99))
-                .startsWith("`jsq` had the lowest p99 latency: 15.0 ms")
+                .startsWith("`jsq` had the lowest p99 latency: 15.00 ms")
                 .endsWith("With `random`, slow requests spent 90.0 ms in the queue; `jsq` cut that to 5.00 ms.");
     }
 
     @Test
     void theWinnerCutsFailures() {
         assertThat(ranked(run(failing("random", 0.2), failing("jsq", 0.02)), Measures.ERRORS))
-                .startsWith("`jsq` had the lowest error rate")
+                .startsWith("`jsq` ranked first")
                 .contains("because they timed out; `jsq` cut those from 20 % to 2 %.");
     }
 

@@ -64,7 +64,7 @@ public final class SettingWords {
     }
 
     private String others(List<VariantRecord> some) {
-        return distinctive(some).isPresent()
+        return some.size() == 1 || distinctive(some).isPresent()
                 ? ""
                 : " (and " + CountText.grouped(some.size() - 1, "other variant") + ")";
     }
