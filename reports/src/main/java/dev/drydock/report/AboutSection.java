@@ -1,6 +1,5 @@
 package dev.drydock.report;
 
-import dev.drydock.report.page.PageFrame;
 import static j2html.TagCreator.a;
 import static j2html.TagCreator.dd;
 import static j2html.TagCreator.div;
@@ -15,6 +14,7 @@ import static j2html.TagCreator.text;
 
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.RunRecord;
+import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.text.WebLinks;
 import dev.drydock.report.wording.LimitNotes;
 import dev.drydock.report.wording.Quantities;

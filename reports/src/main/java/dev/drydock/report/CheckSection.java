@@ -1,7 +1,5 @@
 package dev.drydock.report;
 
-import dev.drydock.report.figure.Labels;
-import dev.drydock.report.page.PageFrame;
 import static j2html.TagCreator.a;
 import static j2html.TagCreator.code;
 import static j2html.TagCreator.details;
@@ -23,6 +21,8 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.report.failure.FailureSection;
+import dev.drydock.report.figure.Labels;
+import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.wording.Detailed;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.RunOutcome;

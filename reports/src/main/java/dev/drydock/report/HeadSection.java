@@ -61,7 +61,9 @@ final class HeadSection {
                                 ? answer(beside.flatMap(found -> LiveAnswer.of(run, found)))
                                 : CureSection.of(run),
                         ProxyAdvice.html(WinnerLines.of(run)),
-                        each(answer.notices(), notice -> PageFrame.sentence(notice).withClass("banner undecided")),
+                        each(
+                                answer.notices(),
+                                notice -> PageFrame.sentence(notice).withClass("banner undecided")),
                         iff(LimitNotes.versions(run), PageFrame::note),
                         each(Interrupted.gaps(run), PageFrame::note),
                         PageFrame.contents())
@@ -71,8 +73,8 @@ final class HeadSection {
     }
 
     private static DomContent answer(Optional<String> sentence) {
-        return sentence.<DomContent>map(answer -> PageFrame.sentence(LineBreaks.unbroken(answer))
-                        .withClass("answer"))
+        return sentence.<DomContent>map(answer ->
+                        PageFrame.sentence(LineBreaks.unbroken(answer)).withClass("answer"))
                 .orElse(PageFrame.nothing());
     }
 

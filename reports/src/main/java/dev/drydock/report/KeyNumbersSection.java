@@ -61,8 +61,7 @@ final class KeyNumbersSection {
     }
 
     private static String intervalNote(Estimate mean) {
-        return Quantities.percent(mean.confidence()) + " CI, "
-                + Quantities.count((long) mean.samples()) + " trials";
+        return Quantities.percent(mean.confidence()) + " CI, " + Quantities.count((long) mean.samples()) + " trials";
     }
 
     private static DomContent comparison(RunRecord run) {
@@ -73,6 +72,8 @@ final class KeyNumbersSection {
             blocks.addAll(MeasureTables.notes(run, measures.shown()));
         }
         blocks.addAll(measures.note());
-        return section(h2(run.comparing() == null ? "Comparison" : "Key figures"), Sections.html(run).of(blocks));
+        return section(
+                h2(run.comparing() == null ? "Comparison" : "Key figures"),
+                Sections.html(run).of(blocks));
     }
 }

@@ -1,6 +1,5 @@
 package dev.drydock.report;
 
-import dev.drydock.report.figure.Labels;
 import static j2html.TagCreator.dd;
 import static j2html.TagCreator.details;
 import static j2html.TagCreator.div;
@@ -24,6 +23,7 @@ import dev.drydock.record.ShardMeasures;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.block.BlockHtml;
+import dev.drydock.report.figure.Labels;
 import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.wording.Detailed;
 import dev.drydock.report.wording.Means;

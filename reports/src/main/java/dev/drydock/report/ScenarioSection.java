@@ -1,6 +1,5 @@
 package dev.drydock.report;
 
-import dev.drydock.report.figure.Labels;
 import static j2html.TagCreator.button;
 import static j2html.TagCreator.code;
 import static j2html.TagCreator.dd;
@@ -18,6 +17,7 @@ import static j2html.TagCreator.summary;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Machine;
 import dev.drydock.record.RunRecord;
+import dev.drydock.report.figure.Labels;
 import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.wording.Quantities;
 import j2html.tags.DomContent;

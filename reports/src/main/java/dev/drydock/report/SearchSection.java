@@ -1,11 +1,10 @@
 package dev.drydock.report;
 
-import java.util.function.UnaryOperator;
-import dev.drydock.record.Measures;
 import dev.drydock.record.Block;
 import dev.drydock.record.Cell;
 import dev.drydock.record.Column;
 import dev.drydock.record.Measure;
+import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.SearchRecord;
 import dev.drydock.record.SearchRecord.Boundary;
@@ -22,6 +21,7 @@ import dev.drydock.verdict.MeasureOrder;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * A section of a search for a boundary.
@@ -134,7 +134,8 @@ record SearchSection(boolean ofPoints, UnaryOperator<String> heading) implements
         if (!MeasureOrder.searched(words.run()).isEmpty()) {
             notes.add("Means with " + Quantities.percent(run.search().confidence())
                     + " confidence intervals. The verdicts use wider intervals, to correct for repeated"
- + " testing, and at most " + Quantities.count((long) run.search().maxTrials()) + " trials.");
+                    + " testing, and at most "
+                    + Quantities.count((long) run.search().maxTrials()) + " trials.");
         }
         if (words.needsAllTrials()) {
             notes.add(

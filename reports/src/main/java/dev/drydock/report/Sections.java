@@ -1,19 +1,14 @@
 package dev.drydock.report;
 
-import dev.drydock.verdict.LoadCurves;
-import dev.drydock.report.sweep.AxisLabels;
-import dev.drydock.record.VariantNames;
-import java.util.Iterator;
-import java.util.HashMap;
-import java.util.Map;
-import dev.drydock.report.figure.Labels;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Section;
 import dev.drydock.record.SectionProvider;
 import dev.drydock.record.ShortStory;
+import dev.drydock.record.VariantNames;
 import dev.drydock.report.block.BlockHtml;
 import dev.drydock.report.block.PageSection;
 import dev.drydock.report.block.SectionJson;
+import dev.drydock.report.figure.Labels;
 import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.servers.ClientPlacesSection;
 import dev.drydock.report.servers.LoadSection;
@@ -23,13 +18,18 @@ import dev.drydock.report.servers.ServicesSection;
 import dev.drydock.report.servers.ShardsSection;
 import dev.drydock.report.servers.UtilisationSection;
 import dev.drydock.report.servers.WorkloadsSection;
+import dev.drydock.report.sweep.AxisLabels;
 import dev.drydock.report.sweep.PeakSection;
 import dev.drydock.report.theory.TheorySection;
 import dev.drydock.report.why.WhySection;
+import dev.drydock.verdict.LoadCurves;
 import j2html.tags.DomContent;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -97,17 +97,24 @@ final class Sections {
         Iterator<String> inCharts = labels.variants().iterator();
         VariantNames.labels(run).forEach(name -> names.put(name, inCharts.next()));
         // A single value is clear below its key.
-        LoadCurves.of(run).map(LoadCurves::axis).filter(axis -> axis.rest().size() > 1).ifPresent(axis -> {
-            AxisLabels brief = new AxisLabels(axis);
-            names.put(brief.lineHeading(run), "variant");
-            axis.lines().forEach(line -> names.put(brief.lineName(line.variants().getFirst()), labels.of(line.settings())));
-        });
+        LoadCurves.of(run)
+                .map(LoadCurves::axis)
+                .filter(axis -> axis.rest().size() > 1)
+                .ifPresent(axis -> {
+                    AxisLabels brief = new AxisLabels(axis);
+                    names.put(brief.lineHeading(run), "variant");
+                    axis.lines()
+                            .forEach(line ->
+                                    names.put(brief.lineName(line.variants().getFirst()), labels.of(line.settings())));
+                });
         return new BlockHtml(names);
     }
 
     /** Returns those of JSON. */
     static List<SectionJson> ofJson(RunRecord run) {
-        return of(OWN.stream().map(own -> own instanceof SearchSection search ? search.forJson() : own), run).stream().map(SectionJson::of).toList();
+        return of(OWN.stream().map(own -> own instanceof SearchSection search ? search.forJson() : own), run).stream()
+                .map(SectionJson::of)
+                .toList();
     }
 
     /**

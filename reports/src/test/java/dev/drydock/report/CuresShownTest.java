@@ -132,7 +132,8 @@ class CuresShownTest {
 
         assertThat(CureText.of(run(List.of(), miss, Cures.End.DONE, false), NARROW)
                         .replace('\n', ' '))
-                .contains("No cure was found in 7 reruns. Tried: `a` and `b`.", "a: 2", "but a longer run failed again.")
+                .contains(
+                        "No cure was found in 7 reruns. Tried: `a` and `b`.", "a: 2", "but a longer run failed again.")
                 .doesNotContain("--set");
     }
 

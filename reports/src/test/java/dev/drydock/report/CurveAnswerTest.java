@@ -24,9 +24,8 @@ class CurveAnswerTest {
     @Test
     void aCurveIsStatedFromEndToEnd() {
         assertThat(answer(SampleSweep.overLoad(10, 11, 12, 13, 40)))
-                .isEqualTo(
-                        "The p99 latency rose from 10.0 ms at `load: 10%` to 40.0 ms at `50%`, mostly between"
- + " `40%` and `50%`.");
+                .isEqualTo("The p99 latency rose from 10.0 ms at `load: 10%` to 40.0 ms at `50%`, mostly between"
+                        + " `40%` and `50%`.");
         assertThat(answer(SampleSweep.overLoad(90, 30, 10, 10, 10)))
                 .contains("fell from 90.0 ms")
                 .endsWith("to 10.0 ms at `30%`, then levelled off.");
@@ -85,7 +84,7 @@ class CurveAnswerTest {
     @Test
     void singleTrialsHaveNeitherDirectionNorIntervalNorCrossing() {
         assertThat(answer(new SampleSweep().trials(1).curve("a", 10, 50, 30).curve("b", 30, 20, 10)))
-                .startsWith("With one trial each, with `a`,"
+                .startsWith("Based on single trials, with `a`,"
                         + " the p99 latency went from 10.0 ms at `load: 10%` to 50.0 ms")
                 .doesNotContain("rose", "fell", "interval", "% CI", "cross");
     }
@@ -113,7 +112,7 @@ class CurveAnswerTest {
 
         assertThat(answer(sweep)).contains("with `p1`, ", "with `p5`.").doesNotContain("p3");
         assertThat(Answer.to(sweep.run(), Optional.empty()).rest().getFirst())
-                .contains("the answer shows the highest and lowest of 5 curves at `load: 30%`");
+                .contains("the answer covers only the highest and lowest of 5 curves at `load: 30%`");
     }
 
     @Test
@@ -126,7 +125,9 @@ class CurveAnswerTest {
         assertThat(answer(sweep))
                 .contains("at `30%`. At `load: 40%` and above, the system never reached a steady state")
                 .doesNotContain("900");
-        assertThat(answer(none)).contains("The system never reached a steady state").doesNotContain("rose");
+        assertThat(answer(none))
+                .contains("The system never reached a steady state")
+                .doesNotContain("rose");
     }
 
     @Test
@@ -151,9 +152,8 @@ class CurveAnswerTest {
         sweep.at(LOAD, "50%");
 
         assertThat(answer(sweep))
-                .endsWith(
-                        "at `30%`; with `load: 40%`, it is a lower bound in some trials; it could not be measured"
- + " with `load: 50%`.")
+                .endsWith("at `30%`; with `load: 40%`, it is a lower bound in some trials; it could not be measured"
+                        + " with `load: 50%`.")
                 .doesNotContain("fell");
     }
 

@@ -54,10 +54,9 @@ class LiveReportTest {
         RunRecord run = SampleServices.single();
 
         assertThat(LiveAnswer.of(SampleRuns.leaderCrash(), comparison))
-                .contains(
-                        "The p99 write latency was 18.0 ms in the live run,"
-                                + " 80.0 % higher than the simulated 10.0 ms"
-                                + " (95 % CI +60.0 to +100.0 %). The ranking is not confirmed.");
+                .contains("The p99 write latency was 18.0 ms in the live run,"
+                        + " 80.0 % higher than the simulated 10.0 ms"
+                        + " (95 % CI +60.0 to +100.0 %). The ranking is not confirmed.");
         assertThat(LiveAnswer.of(run, comparison)).as("nothing in common").isEmpty();
         Map<Circumstance, String> etcd = Map.of(Circumstance.SYSTEM, "etcd 3.4.23");
         assertThat(LiveAnswer.of(SampleRuns.leaderCrash().under(etcd), comparison)

@@ -105,7 +105,8 @@ class LiveVerdictTest {
         LiveComparison both =
                 single(compared("all.p50", 1, 0.03, Status.INSIDE), compared("read.p99", 1.8, 0.03, Status.OUTSIDE));
 
-        assertThat(LiveAnswer.of(named, both).orElseThrow()).startsWith("The p99 read latency was 1.80 ms in the live run");
+        assertThat(LiveAnswer.of(named, both).orElseThrow())
+                .startsWith("The p99 read latency was 1.80 ms in the live run");
         assertThat(summary(named, both)).contains("✗ The simulation is off for the p99 read latency.");
     }
 
@@ -161,7 +162,8 @@ class LiveVerdictTest {
     void aValueWithoutAnIntervalClaimsAndPromisesNothing() {
         LiveComparison once = single(compared("all.p99", 1.55, 0, Status.UNDECIDED));
 
-        assertThat(LiveAnswer.of(PASSED, once).orElseThrow()).endsWith(" in the live run and 1.00 ms in the simulation.");
+        assertThat(LiveAnswer.of(PASSED, once).orElseThrow())
+                .endsWith(" in the live run and 1.00 ms in the simulation.");
         assertThat(summary(PASSED, once)).contains("too few").doesNotContain("should be enough");
     }
 
@@ -267,8 +269,7 @@ class LiveVerdictTest {
 
         assertThat(screen.lines()).hasSizeLessThanOrEqualTo(22).allMatch(line -> line.length() <= 80);
         assertThat(screen.substring(screen.lastIndexOf("\n\n")).replaceAll("\\s+", " "))
-                .containsSubsequence(
-                        "was 1.80 times the simulated value in every variant.", "✗ The simulation is off");
+                .containsSubsequence("was 1.80 times the simulated value in every variant.", "✗ The simulation is off");
         assertThat(screen).contains("policy-0 ");
         assertThat(TextReport.render(PASSED, off, new TextStyle(false, true, 300)))
                 .containsOnlyOnce("ahead of")

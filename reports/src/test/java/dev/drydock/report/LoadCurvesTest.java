@@ -52,12 +52,10 @@ class LoadCurvesTest {
         curve(3, 3_060, 900, 1_800, 3_000, 2_999);
 
         assertThat(answer())
-                .isEqualTo(
-                        "The variant with 3 nodes had the highest throughput, 3,000 ops/s. The bottleneck at peak"
-                                + " load was the leader's CPU, at 98 % utilisation (`nodes.cpu`).");
+                .isEqualTo("The variant with 3 nodes had the highest throughput, 3,000 ops/s. The bottleneck at peak"
+                        + " load was the leader's CPU, at 98 % utilisation (`nodes.cpu`).");
         assertThat(text())
-                .contains(
-                        "\n3 3,000/s 1.33 ms 4 the leader's CPU, 98 %\n5 2,000/s 2.00 ms 4 ", "\n3 98 % (20 %)");
+                .contains("\n3 3,000/s 1.33 ms 4 the leader's CPU, 98 %\n5 2,000/s 2.00 ms 4 ", "\n3 98 % (20 %)");
     }
 
     @Test
@@ -68,7 +66,8 @@ class LoadCurvesTest {
                 .contains("reached 3,000 ops/s", "had not levelled off at `clients: 4`")
                 .doesNotContain("throughput levelled off", "bottleneck");
         assertThat(text()).contains("≥ 3,000/s");
-        assertThat(HtmlReport.render(sweep.run())).containsPattern("(?s)<figure class=.lead.*>Highest throughput</h2>.*>Curves</h2></summary>");
+        assertThat(HtmlReport.render(sweep.run()))
+                .containsPattern("(?s)<figure class=.lead.*>Highest throughput</h2>.*>Curves</h2></summary>");
     }
 
     @Test
@@ -83,7 +82,7 @@ class LoadCurvesTest {
     void aCollapseIsNoPlateau() {
         curve(3, 10_000, 900, 1_800, 300);
 
-        assertThat(answer()).contains("reached 1,800 ops/s", "fell to 300/s at `clients: 4`");
+        assertThat(answer()).contains("reached 1,800 ops/s", "fell to 300 ops/s at `clients: 4`");
     }
 
     @Test

@@ -58,7 +58,9 @@ class MainPictureTest {
 
     @Test
     void barsShowTheirValuesAndWholeNames() {
-        assertThat(picture(SampleServices.compared())).containsPattern(">[0-9.]+ ms</text>").doesNotContain("…");
+        assertThat(picture(SampleServices.compared()))
+                .containsPattern(">[0-9.]+ ms</text>")
+                .doesNotContain("…");
     }
 
     @Test

@@ -38,7 +38,8 @@ class ReportLayoutTest {
     void theVerdictIsRightAboveTheAnswer() {
         for (RunRecord run : List.of(SampleRuns.leaderCrash(), SampleFailures.twoLeaders())) {
             assertThat(HtmlReport.render(run))
-                    .containsPattern("id=\"verdict\"><strong>[^<]+</strong>[^<]*</div>(<div[^>]*>)?<p class=\"answer\">");
+                    .containsPattern(
+                            "id=\"verdict\"><strong>[^<]+</strong>[^<]*</div>(<div[^>]*>)?<p class=\"answer\">");
         }
     }
 
@@ -48,7 +49,9 @@ class ReportLayoutTest {
                 List.of(Column.text("variant"), Column.number("share")),
                 List.of(List.of(Cell.of("3, raft"), Cell.of("–"))));
 
-        assertThat(new BlockHtml(Map.of("3, raft", "Raft, 3 nodes")).of(List.of(table)).render())
+        assertThat(new BlockHtml(Map.of("3, raft", "Raft, 3 nodes"))
+                        .of(List.of(table))
+                        .render())
                 .contains(">Raft, 3 nodes<")
                 .doesNotContain("Share");
     }

@@ -198,7 +198,8 @@ class WinnersTest {
         variant("twin", 10, 30, 20);
         variant("b", 31, 10, 20);
 
-        assertThat(text(sweep.run())).containsPattern("too few trials to rank them \\(try --trials \\d+ to tell `a` from `b`\\)");
+        assertThat(text(sweep.run()))
+                .containsPattern("too few trials to rank the variants \\(try --trials \\d+ to tell `a` from `b`\\)");
     }
 
     @Test
@@ -208,7 +209,7 @@ class WinnersTest {
 
         assertThat(text(sweep.run()))
                 .contains("`policy` changed the loss rate, but its effect on this measure needs more trials (try"
- + " --trials ");
+                        + " --trials ");
     }
 
     @Test
@@ -243,6 +244,6 @@ class WinnersTest {
 
         assertThat(star(sweep.run(), P99)).isEmpty();
         assertThat(json(compared(P99))).contains("winner=null", "equal=true");
-        assertThat(Answer.of(sweep.run())).contains("In every variant, the p99 latency was 16.2 ms on average.");
+        assertThat(Answer.of(sweep.run())).contains("Across all variants, the p99 latency was 16.2 ms on average.");
     }
 }

@@ -1,7 +1,5 @@
 package dev.drydock.live.calibration;
 
-import java.util.Locale;
-import java.util.Set;
 import dev.drydock.live.plan.Delays;
 import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.LiveRecord;
@@ -9,8 +7,10 @@ import dev.drydock.record.LiveRecord.Kind;
 import dev.drydock.record.LiveRecord.Sampled;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -125,10 +125,9 @@ public final class Calibration {
         List<String> swept =
                 costs.entries().stream().map(Entry::path).filter(this::isSwept).toList();
         if (!swept.isEmpty()) {
-            missing.add(
-                    "The group's costs are not fitted to its counters."
-                            + " They are valid only together, but the sweep sets "
-                            + ListText.of(swept, "and") + ". Sweep only the load.");
+            missing.add("The group's costs are not fitted to its counters."
+                    + " They are valid only together, but the sweep sets "
+                    + ListText.of(swept, "and") + ". Sweep only the load.");
             return result(new Result(List.of(), List.of(), List.of()));
         }
         entries.addAll(costs.entries());
@@ -282,8 +281,13 @@ public final class Calibration {
         double[] ratios = WorkRatios.of(work, service.simulated(), service.faulted());
         long count = steady.map(PooledDurations::count)
                 .orElse(all * Math.min(ratios.length, PooledDurations.VALUES) / PooledDurations.VALUES);
-        fit(path, count, "service times, scaled to speed 1", FEWEST, () -> steady.map(Fit::of)
-                .orElseGet(() -> Fit.of(service.work(), (own, ratio) -> own * ratio, ratios, count)));
+        fit(
+                path,
+                count,
+                "service times, scaled to speed 1",
+                FEWEST,
+                () -> steady.map(Fit::of)
+                        .orElseGet(() -> Fit.of(service.work(), (own, ratio) -> own * ratio, ratios, count)));
         if (count < all && !isSwept(path)) {
             missing.add(String.format(
                     Locale.ROOT,

@@ -1,12 +1,12 @@
 package dev.drydock.live.calibration;
 
-import java.util.stream.DoubleStream;
-import java.util.Set;
 import dev.drydock.record.LiveRecord.Sampled;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.DoubleStream;
 
 /**
  * Divides measured service times by those of the same run in the simulator. Whatever the scenario does to them is in

@@ -112,7 +112,8 @@ public final class LiveComparer {
                 tolerances,
                 CONFIDENCE,
                 store.isPresent(),
-                Math.min(input.measured().durationOf(measured), input.simulated().durationOf(simulated)));
+                Math.min(
+                        input.measured().durationOf(measured), input.simulated().durationOf(simulated)));
         String label = VariantMatching.label(input.measured(), measured);
         incomplete.addAll(IncompleteMeasures.notes(label, simulated, measured, tolerances));
         List<Suggestion> reasons = new ArrayList<>(suggestions);

@@ -57,9 +57,8 @@ final class SpinningCores implements Cores {
      */
     SpinningCores(Loop loop, int cores, double rate, boolean metered) {
         if (!THREADS.isCurrentThreadCpuTimeSupported()) {
-            throw new IllegalArgumentException(
-                    "this Java machine cannot measure the CPU time of a thread, which --spin"
-                            + " needs; run without --spin");
+            throw new IllegalArgumentException("this Java machine cannot measure the CPU time of a thread, which --spin"
+                    + " needs; run without --spin");
         }
         this.loop = loop;
         this.metered = metered;

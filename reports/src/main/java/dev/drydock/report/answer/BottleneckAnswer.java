@@ -78,8 +78,8 @@ final class BottleneckAnswer {
                         + busiest().map(text -> "; " + text).orElse("");
             case OTHER -> "no node was saturated throughout" + (time.isEmpty() ? "" : "; operations lost time " + time);
             default ->
-                "the bottleneck " + (variants.size() > tops.size() ? "at peak load " : "") + "was "
-                        + resource(withKey) + resends(withKey);
+                "the bottleneck " + (variants.size() > tops.size() ? "at peak load " : "") + "was " + resource(withKey)
+                        + resends(withKey);
         };
     }
 
@@ -94,7 +94,8 @@ final class BottleneckAnswer {
 
     private String resource(boolean withKey) {
         boolean window = limit.kind() == Bottleneck.Kind.WINDOW;
-        String state = window ? " of the time" : lacksCpu() ? " utilisation including waits for a core" : " utilisation";
+        String state =
+                window ? " of the time" : lacksCpu() ? " utilisation including waits for a core" : " utilisation";
         return BottleneckWords.name(limit) + (window ? ", which was full " : ", at ")
                 + (percent.getMin() < percent.getMax() ? percent.getMin() + " to " : "") + percent.getMax() + " %"
                 + state + (limit.key().equals("faults") ? " and slowed by a fault" : "")

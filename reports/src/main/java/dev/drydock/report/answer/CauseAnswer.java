@@ -1,14 +1,14 @@
 package dev.drydock.report.answer;
 
 import dev.drydock.protocol.text.ListText;
-import dev.drydock.report.comparison.RankingAnswer;
-import dev.drydock.record.VariantNames;
 import dev.drydock.record.Cause;
 import dev.drydock.record.CauseSummary;
 import dev.drydock.record.Fate;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.report.comparison.RankingAnswer;
 import dev.drydock.report.wording.CauseWords;
 import dev.drydock.report.wording.LeftOutWords;
 import dev.drydock.report.wording.Quantities;
@@ -30,10 +30,18 @@ import java.util.stream.Stream;
  *
  * @param where names its variants
  * @param after the result that it follows, and whose value it explains; empty if it must make sense alone
+ * @param main true for the cause in the answer itself
  * @param continues true if the sentence before it ends with its variants
  * @param withKeys false to leave out the keys of causes
  */
-record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Finding> after, boolean continues, boolean withKeys) {
+record CauseAnswer(
+        RunRecord run,
+        Finding finding,
+        String where,
+        Optional<Finding> after,
+        boolean main,
+        boolean continues,
+        boolean withKeys) {
     /** A cause with at least this part is the only one worth a word. */
     private static final double NEARLY_ALL = 0.95;
 
@@ -64,8 +72,12 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
     boolean isOnlyCase() {
         return continues
                 && after.filter(result -> result.kind() == Finding.Kind.VALUE)
-                        .map(result -> result.found(Finding.Explanation.Value.class).measure())
-                        .filter(measure -> Variants.summaries(run, measure.name()).filter(each -> each.max() > 0).count() == finding.variants().size())
+                        .map(result ->
+                                result.found(Finding.Explanation.Value.class).measure())
+                        .filter(measure -> Variants.summaries(run, measure.name())
+                                        .filter(each -> each.max() > 0)
+                                        .count()
+                                == finding.variants().size())
                         .isPresent();
     }
 
@@ -80,12 +92,15 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
         Optional<String> held = HeldAutoscaler.beside(cause, blame.variant()).map(this::obstacle);
         Optional<String> winner = blame.relief()
                 .filter(other -> leads(other.variant()))
-                .map(other -> cut(other.variant(), "those from " + amount(cause.amount(), cause), amount(other.amount(), cause)));
-        Optional<String> relief = blame.relief().filter(any -> winner.isEmpty())
-                .map(other -> relief(blame, other));
+                .map(other -> cut(
+                        other.variant(), "those from " + amount(cause.amount(), cause), amount(other.amount(), cause)));
+        Optional<String> relief = blame.relief().filter(any -> winner.isEmpty()).map(other -> relief(blame, other));
         // Too few replicas are only a symptom if something kept the autoscaler from adding more.
         return Stream.of(
-                        Stream.of((followsItsVariants() || isOnlyCase() ? "" : where) + opening + held.orElse(reason(cause.cause())) + winner.orElse("")),
+                        Stream.of((followsItsVariants() || isOnlyCase() ? "" : where)
+                                + opening
+                                + held.orElse(reason(cause.cause()))
+                                + winner.orElse("")),
                         held
                                 .map(any -> "when there were too few replicas, "
                                         + (cause.fate() == Fate.HAPPENED ? "" : what(cause) + " because ")
@@ -96,12 +111,22 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
                 .flatMap(each -> each);
     }
 
-    /** The cause has its label from the table, because this sentence may be far from the one that explains it. */
     private String relief(Blame blame, Blame.Relief other) {
         CauseSummary cause = blame.cause();
-        String label = Words.quoted(CauseWords.title(cause));
-        return switching(blame.variant(), other.variant()) + " cut " + label + " from " + amount(cause.amount(), cause)
-                + (cause.share() > 0 ? " of all " + cause.of().noun() + "s" : " per trial") + " to " + amount(other.amount(), cause);
+        String what = switch (cause.fate()) {
+            case FAILED -> source("failures");
+            case UNANSWERED -> source("losses");
+            case REPEATED -> source("retries");
+            case HAPPENED -> "the number of these events";
+        };
+        return switching(blame.variant(), other.variant()) + what + " from " + amount(cause.amount(), cause)
+                + (cause.share() > 0 ? " of " + cause.of().noun() + "s" : " per trial") + " to "
+                + amount(other.amount(), cause);
+    }
+
+    /** The details of the main cause are shown apart from it. */
+    private String source(String of) {
+        return (main ? "the main" : "this") + " source of " + of;
     }
 
     private String what(Blame blame) {
@@ -146,7 +171,8 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
 
     /** A swept key is in the name of the variant already. */
     private String reason(Cause cause) {
-        return cause.marked(withKeys && VariantNames.keys(run).stream().noneMatch(key -> ("." + key).endsWith("." + cause.key())));
+        return cause.marked(withKeys
+                && VariantNames.keys(run).stream().noneMatch(key -> ("." + key).endsWith("." + cause.key())));
     }
 
     private static String amount(double amount, CauseSummary like) {
@@ -160,8 +186,11 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
         String spent = after.isPresent()
                 ? share + (followsItsVariants() ? " of it" : " of the time") + " was spent "
                 : delay.time().ofOutage()
-                        ? (winner.isPresent() ? Quantities.time(delay.nanos()) : share) + " of the " + delay.outage().measure().phrase() + " was spent "
-                        : who(delay) + " spent " + (winner.isPresent() ? Quantities.time(delay.nanos()) : share + " of their time") + " ";
+                        ? (winner.isPresent() ? Quantities.time(delay.nanos()) : share) + " of the "
+                                + delay.outage().measure().phrase() + " was spent "
+                        : who(delay) + " spent "
+                                + (winner.isPresent() ? Quantities.time(delay.nanos()) : share + " of their time")
+                                + " ";
         return Stream.concat(
                 Stream.of((endsTheResult() ? ", mostly spent " : (followsItsVariants() ? "" : where) + spent)
                         + reason(cause)
@@ -170,10 +199,13 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
                                         + reason(rest.part().cause()))
                                 .orElse("")
                         + HeldAutoscaler.beside(cause, delay.variant())
-                                .map(held -> ", and " + obstacle(held)).orElse("")
-+ winner.map(other -> cut(other.variant(), "that", time(other.nanos()))).orElse("")), delay.relief().filter(any -> winner.isEmpty()).stream()
-                        .map(other -> switching(delay.variant(), other.variant()) + " cut the " + Words.quoted(cause.title()) + " time from " + Quantities.time(delay.nanos()) + " to "
-                                + time(other.nanos())));
+                                .map(held -> ", and " + obstacle(held))
+                                .orElse("")
+                        + winner.map(other -> cut(other.variant(), "that", time(other.nanos())))
+                                .orElse("")),
+                delay.relief().filter(any -> winner.isEmpty()).stream()
+                        .map(other -> switching(delay.variant(), other.variant()) + source("delay") + " from "
+                                + Quantities.time(delay.nanos()) + " to " + time(other.nanos())));
     }
 
     /** Returns true if a variant ranks first, so that having less of the cause is why it wins. */
@@ -195,7 +227,8 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
                 .toList();
         return delay.time().ofOutage() && parts.size() > 1
                 ? Stream.of((run.variants().size() == 1 ? "" : new SettingWords(run).with(List.of(delay.variant())))
-                        + "the " + (Variants.isBehindService(run, delay.time().of()) ? "group's " : "") + (delay.variant().trialsDone() > 1 ? "average " : "") + "outage breaks down into "
+                        + "the " + (Variants.isBehindService(run, delay.time().of()) ? "group's " : "")
+                        + (delay.variant().trialsDone() > 1 ? "average " : "") + "outage breaks down into "
                         + ListText.of(parts, "and"))
                 : Stream.empty();
     }
@@ -211,7 +244,7 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
     }
 
     private String switching(VariantRecord from, VariantRecord to) {
-        return "switching to " + new SettingWords(run).of(to, Variants.changed(from, to)) ;
+        return "switching to " + new SettingWords(run).of(to, Variants.changed(from, to)) + " cut ";
     }
 
     /** Begins a clause about another variant with the settings in which it differs. */

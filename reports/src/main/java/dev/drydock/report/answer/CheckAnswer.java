@@ -1,6 +1,5 @@
 package dev.drydock.report.answer;
 
-import dev.drydock.report.wording.Words;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Checks;
@@ -9,6 +8,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.report.wording.SettingWords;
+import dev.drydock.report.wording.Words;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +60,8 @@ final class CheckAnswer {
                             || meant(variant, check).anyMatch(verdict -> verdict.status() != Verdict.Status.HELD))
                     .toList();
             if (!failed.isEmpty()) {
-                others.add("the " + Words.code(check) + " check failed" + with.apply(failed) + ", which the scenario permits");
+                others.add("the " + Words.code(check) + " check failed" + with.apply(failed)
+                        + ", which the scenario permits");
             } else if (!open.isEmpty()) {
                 others.add("the " + Words.code(check) + " check was inconclusive" + with.apply(open));
             } else {

@@ -1,6 +1,5 @@
 package dev.drydock.report.answer;
 
-import dev.drydock.report.wording.Words;
 import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Traits;
@@ -8,6 +7,7 @@ import dev.drydock.record.VariantRecord;
 import dev.drydock.report.sweep.AxisLabels;
 import dev.drydock.report.wording.MoreTrialsWords;
 import dev.drydock.report.wording.SettingWords;
+import dev.drydock.report.wording.Words;
 import dev.drydock.verdict.Contrast;
 import dev.drydock.verdict.SweptAxis;
 import java.util.ArrayList;
@@ -77,11 +77,14 @@ final class CurveAnswer {
         }
         List<String> details = new ArrayList<>();
         if (many) {
-            details.add(
-                    "the answer covers only the highest and lowest of " + curves.size() + " curves at " + Words.setting(axis.name(), axis.written(described
+            details.add("the answer covers only the highest and lowest of " + curves.size() + " curves at "
+                    + Words.setting(
+                            axis.name(),
+                            axis.written(described
                                     .getFirst()
                                     .at(common.orElseThrow())
-                                    .orElseThrow().variant())));
+                                    .orElseThrow()
+                                    .variant())));
         }
         crossing().ifPresent((many ? details : clauses)::add);
         new AxisLabels(axis).together(run).ifPresent(clauses::add);
@@ -94,7 +97,7 @@ final class CurveAnswer {
                 && last.plateau().isEmpty()
                 && (curves.size() > 1 || last.steepest().isEmpty());
         return Optional.of(new Statement(
-                (single ? "with one trial each, " : "") + String.join("; ", clauses),
+                (single ? "based on single trials, " : "") + String.join("; ", clauses),
                 details,
                 endsAtAPoint ? List.of(last.points().getLast().variant()) : List.of()));
     }

@@ -1,6 +1,5 @@
 package dev.drydock.report.answer;
 
-import dev.drydock.report.wording.SettingWords;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Checks;
 import dev.drydock.record.Ending;
@@ -15,6 +14,7 @@ import dev.drydock.record.course.Completeness;
 import dev.drydock.report.wording.EndingWords;
 import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.Quantities;
+import dev.drydock.report.wording.SettingWords;
 import dev.drydock.report.wording.Words;
 import dev.drydock.report.wording.WrittenBound;
 import dev.drydock.verdict.Bound;
@@ -40,8 +40,11 @@ public final class FailureAnswer {
                 .filter(each -> each.what().equals(first.what()))
                 .map(each -> run.variants().get(each.variant()))
                 .toList();
-        List<String> others =
-                failures.stream().map(each -> Words.code(each.what())).distinct().skip(1).toList();
+        List<String> others = failures.stream()
+                .map(each -> Words.code(each.what()))
+                .distinct()
+                .skip(1)
+                .toList();
         String clause = leads || first.isOfCheck()
                 ? clause(run, first, false)
                         + reason(run, first)

@@ -141,7 +141,9 @@ record FindingWords(Question question, Selection chosen) {
                 yield said(finding, "no lying disk lost a write" + in + "; to test one, crash its node while it lies");
             }
             case OTHER_BACKLOG ->
-                said(finding, "the backlog of " + (subject.isEmpty() ? "the group" : Words.code(subject)) + " kept growing");
+                said(
+                        finding,
+                        "the backlog of " + (subject.isEmpty() ? "the group" : Words.code(subject)) + " kept growing");
             case LEADER_ELSEWHERE, SIDE_EFFECT -> said(finding, measured(finding));
             case HARMLESS_FAULTS ->
                 said(
@@ -178,11 +180,14 @@ record FindingWords(Question question, Selection chosen) {
     }
 
     private CauseAnswer cause(Finding cause) {
+        boolean main = chosen.cause().equals(Optional.of(cause));
         return new CauseAnswer(
                 question.run(),
                 cause,
                 where(cause),
-                explained().filter(any -> chosen.cause().equals(Optional.of(cause))), continues(cause),
+                explained().filter(any -> main),
+                main,
+                continues(cause),
                 namesKeys());
     }
 
@@ -241,7 +246,9 @@ record FindingWords(Question question, Selection chosen) {
             return words.with(finding.variants());
         } else if (told().get(told().indexOf(finding) - 1).kind() != Finding.Kind.VALUE) {
             Finding before = told().get(told().indexOf(finding) - 1);
-            return before.kind() == Finding.Kind.CAUSE && cause(before).isOnlyCase() ? words.with(finding.variants()) : "in that case, ";
+            return before.kind() == Finding.Kind.CAUSE && cause(before).isOnlyCase()
+                    ? words.with(finding.variants())
+                    : "in that case, ";
         }
         // A result lists several cases. A name is clearest, if it is short.
         return words.isShort(finding.variants()) ? words.with(finding.variants()) : "in the latter case, ";
@@ -259,9 +266,7 @@ record FindingWords(Question question, Selection chosen) {
                 ? CurveAnswer.of(run, measure).orElseGet(() -> new SweepAnswer(run, measure).statement())
                 : new Statement(
                         MeasureWords.clause(value.variant(), value.summary(), whole),
-                        MeasureWords.worst(value.summary())
-                                .filter(any -> !whole || !Means.isExtreme(measure))
-                                .stream()
+                        MeasureWords.worst(value.summary()).filter(any -> !whole || !Means.isExtreme(measure)).stream()
                                 .toList(),
                         List.of());
     }
@@ -270,9 +275,10 @@ record FindingWords(Question question, Selection chosen) {
         Explanation.Value value = finding.found(Explanation.Value.class);
         Statement values = statement(finding);
         String first = Words.sentence((value.successesOnly() ? "excluding failures, " : "") + values.clause());
+        String about = question.run().variants().size() == 1 ? "" : "for the " + Words.phrase(value.measure()) + ", ";
         return values.details().isEmpty()
                 ? List.of(first)
-                : List.of(first, "For the " + Words.phrase(value.measure()) + ", " + String.join("; ", values.details()) + ".");
+                : List.of(first, Words.sentence(about + String.join("; ", values.details())));
     }
 
     private List<String> bottleneck(Finding finding) {
@@ -286,7 +292,9 @@ record FindingWords(Question question, Selection chosen) {
                 .flatMap(variant -> Variants.summary(variant, finding.subject()).stream())
                 .filter(lost -> lost.max() > 0)
                 .count();
-        return List.of(Words.sentence(where(finding) + LeftOutWords.clause(new LeftOut(finding.summary())) + (losing > finding.variants().size() && !continues(finding) ? ", the most of any variant" : "")));
+        return List.of(Words.sentence(where(finding)
+                + LeftOutWords.clause(new LeftOut(finding.summary()))
+                + (losing > finding.variants().size() && !continues(finding) ? ", the most of any variant" : "")));
     }
 
     private static String measured(Finding finding) {

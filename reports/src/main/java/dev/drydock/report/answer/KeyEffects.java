@@ -1,6 +1,5 @@
 package dev.drydock.report.answer;
 
-import dev.drydock.report.wording.Words;
 import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
@@ -8,6 +7,7 @@ import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.wording.MoreTrialsWords;
 import dev.drydock.report.wording.Quantities;
+import dev.drydock.report.wording.Words;
 import dev.drydock.verdict.Effect;
 import dev.drydock.verdict.Losses;
 import dev.drydock.verdict.Margin;
@@ -41,7 +41,8 @@ final class KeyEffects {
                 advice = MoreTrialsWords.option(most) + pair;
                 ofPair = !pair.isEmpty();
             }
-            keys.computeIfAbsent(effect.kind(), some -> new ArrayList<>()).add(Words.code(VariantNames.shortKey(run, key)));
+            keys.computeIfAbsent(effect.kind(), some -> new ArrayList<>())
+                    .add(Words.code(VariantNames.shortKey(run, key)));
             Losses losses = new Losses(measure);
             if (!Losses.areCountedBy(measure, "")
                     && groups.stream().anyMatch(group -> {
@@ -56,9 +57,7 @@ final class KeyEffects {
             List<String> names = entry.getValue();
             String which = ListText.of(names, "and");
             boolean one = names.size() == 1;
-            String losses = names.stream().anyMatch(changingLosses::contains)
-                    ? ", but changed the loss rate"
-                    : "";
+            String losses = names.stream().anyMatch(changingLosses::contains) ? ", but changed the loss rate" : "";
             switch (entry.getKey()) {
                 case NONE -> clauses.add(which + " made no difference");
                 case WITHIN_MARGIN ->
@@ -73,7 +72,8 @@ final class KeyEffects {
                             names.stream().filter(changingLosses::contains).toList();
                     String open = losing.isEmpty()
                             ? "there are too few trials to " + question
-                            : ListText.of(losing, "and") + " changed the loss rate, but " + (one ? "its effect" : "the effect of " + which)
+                            : ListText.of(losing, "and") + " changed the loss rate, but "
+                                    + (one ? "its effect" : "the effect of " + which)
                                     + " on this measure needs more trials";
                     clauses.add(open + " (try " + advice + ")");
                 }

@@ -60,7 +60,7 @@ final class MeasureWords {
         return tells ? " and " + Quantities.format(worstValue(summary), measure.unit()) + " at worst" : "";
     }
 
-    /** Returns words such as {@code the worst of 20 trials was 3.9 s}; empty if that is near the mean. */
+    /** Returns words such as {@code in the worst of 20 trials, the longest outage was 3.9 s}; empty if that is near the mean. */
     static Optional<String> worst(MeasureSummary summary) {
         Measure measure = summary.measure();
         double worst = worstValue(summary);
@@ -69,7 +69,9 @@ final class MeasureWords {
                         && measure.better() != Measure.Better.NEITHER
                         && !measure.is(Traits.Kind.INDICATOR)
                         && !summary.hasLowerBounds();
-        return Optional.of("the worst of " + CountText.grouped(summary.samples().size(), "trial") + " was " + Quantities.format(worst, measure.unit()))
+        return Optional.of(
+                        "in the worst of " + CountText.grouped(summary.samples().size(), "trial") + ", "
+                                + stated(measure, Quantities.format(worst, measure.unit())))
                 .filter(any -> far);
     }
 

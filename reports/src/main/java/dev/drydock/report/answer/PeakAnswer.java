@@ -1,9 +1,9 @@
 package dev.drydock.report.answer;
 
-import dev.drydock.report.wording.Quantities;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.SettingWords;
 import dev.drydock.report.wording.Words;
 import dev.drydock.verdict.Bottleneck;
@@ -48,7 +48,8 @@ record PeakAnswer(RunRecord run, LoadCurves curves) {
 
     private static String unit(VariantRecord variant) {
         List<String> kinds = Measures.OPERATION_KINDS.stream()
-                .filter(kind -> !kind.equals("all") && Variants.summary(variant, kind + ".mean").isPresent())
+                .filter(kind -> !kind.equals("all")
+                        && Variants.summary(variant, kind + ".mean").isPresent())
                 .toList();
         return List.of(List.of("read"), List.of("write")).contains(kinds) ? kinds.getFirst() + "s/s" : "ops/s";
     }
@@ -64,8 +65,10 @@ record PeakAnswer(RunRecord run, LoadCurves curves) {
             case OPEN -> Optional.of("the throughput had not levelled off" + end + ", so try a higher load");
             case FELL ->
                 Optional.of("the throughput fell to "
-                        + MeasureWords.value(
-                                Variants.summary(last, Measures.THROUGHPUT).orElseThrow()) + end);
+                        + Quantities.count(Variants.summary(last, Measures.THROUGHPUT)
+                                .orElseThrow()
+                                .mean()
+                                .value()) + " " + unit(last) + end);
             case OVERLOADED -> Optional.of("a closed-loop workload may reach more");
             case LEVEL -> open.isEmpty() ? Optional.empty() : Optional.of(others(open) + " had not levelled off");
         };
@@ -79,7 +82,8 @@ record PeakAnswer(RunRecord run, LoadCurves curves) {
     }
 
     private String others(List<Peak> some) {
-        return some.size() == 1 ? new SettingWords(run).subject(some.getFirst().curve()) : some.size() + " other curves";
+        return some.size() == 1
+                ? new SettingWords(run).subject(some.getFirst().curve())
+                : some.size() + " other curves";
     }
-
-    }
+}

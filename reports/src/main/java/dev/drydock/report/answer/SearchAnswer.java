@@ -1,9 +1,9 @@
 package dev.drydock.report.answer;
 
-import dev.drydock.record.Measures;
 import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
+import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.SearchRecord;
 import dev.drydock.record.SearchRecord.Boundary;
@@ -63,7 +63,8 @@ final class SearchAnswer {
 
     private String results() {
         List<Series> all = search.series();
-        String conditions = String.join(" and ", search.conditions().stream().map(Words::code).toList());
+        String conditions = String.join(
+                " and ", search.conditions().stream().map(Words::code).toList());
         String subject = search.conditions().size() == 1 ? conditions : "The condition " + conditions;
         if (all.size() == 1) {
             return subject + " " + clause(all.getFirst(), Words.code(search.key()) + " = ");
@@ -212,8 +213,7 @@ final class SearchAnswer {
                 + (words.needsAllTrials()
                         ? " (met in all trials at " + boundary.meets().text() + ", failed at "
                                 + boundary.breaks().text()
-                        : " (" + Quantities.percent(search.confidence()) + " CI "
-                                + SearchWords.interval(boundary))
+                        : " (" + Quantities.percent(search.confidence()) + " CI " + SearchWords.interval(boundary))
                 + ")";
     }
 

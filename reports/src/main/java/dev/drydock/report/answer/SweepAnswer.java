@@ -1,6 +1,5 @@
 package dev.drydock.report.answer;
 
-import dev.drydock.report.wording.Means;
 import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
@@ -8,6 +7,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.SettingWords;
 import dev.drydock.report.wording.Titles;
 import dev.drydock.report.wording.Words;
@@ -56,8 +56,8 @@ final class SweepAnswer {
         } else if (results.size() == 1
                 && results.getFirst().variants().size() == run.variants().size()) {
             Result only = results.getFirst();
-            clauses.add(
-                    "across all variants, " + MeasureWords.clause(only.variants().getFirst(), only.summary(), false));
+            clauses.add("across all variants, "
+                    + MeasureWords.clause(only.variants().getFirst(), only.summary(), false));
         } else if (!results.isEmpty()) {
             clauses.add(values(results));
             List<String> effects = KeyEffects.clauses(run, measure, VariantNames.keys(run));
@@ -144,27 +144,31 @@ final class SweepAnswer {
     }
 
     private String values(List<Result> results) {
-        String was = "the " + Words.phrase(measure) + (Means.needsSaying(run, measure) || isFractional(results) ? " averaged " : " was ");
+        String was = "the " + Words.phrase(measure)
+                + (Means.needsSaying(run, measure) || isFractional(results) ? " averaged " : " was ");
         if (results.size() <= (VariantNames.keys(run).size() == 1 ? MOST_LISTED : 2)) {
             // After alternatives, another "and" would seem to continue them.
-            return was + (results.size() == 2 && !words.isShort(results.getFirst().variants())
-                    ? String.join(", versus ", stated(results))
-                    : ListText.of(stated(results), "and"));
+            return was
+                    + (results.size() == 2 && !words.isShort(results.getFirst().variants())
+                            ? String.join(", versus ", stated(results))
+                            : ListText.of(stated(results), "and"));
         }
         // "The power of two choices" asks for that variant, wherever it ranks.
         List<Result> titled = results.subList(1, results.size() - 1).stream()
                 .filter(result -> Titles.names(run.title(), words.of(result.variants())))
                 .toList();
         if (titled.size() == 1) {
-            return was
-                    + ListText.of(stated(List.of(results.getFirst(), titled.getFirst(), results.getLast())), "and");
+            return was + ListText.of(stated(List.of(results.getFirst(), titled.getFirst(), results.getLast())), "and");
         }
-        return MeasureWords.subject(run, measure) + " ranged from " + String.join(" to ", stated(List.of(results.getFirst(), results.getLast())));
+        return MeasureWords.subject(run, measure) + " ranged from "
+                + String.join(" to ", stated(List.of(results.getFirst(), results.getLast())));
     }
 
     private boolean isFractional(List<Result> results) {
         return measure.unit() == Measure.Unit.COUNT
-                && results.stream().anyMatch(each -> each.mean() % 1 != 0 && each.summary().samples().stream().allMatch(value -> value % 1 == 0));
+                && results.stream()
+                        .anyMatch(each -> each.mean() % 1 != 0
+                                && each.summary().samples().stream().allMatch(value -> value % 1 == 0));
     }
 
     private List<String> stated(List<Result> results) {
@@ -191,7 +195,7 @@ final class SweepAnswer {
         }
         words.sufficient(always).ifPresent(settings -> details.add("the result was 100 % with " + settings));
         return event + " in " + always.size() + " of " + all + " variants"
-                + (sometimes.isEmpty() ? "" : ", and sometimes in " + sometimes.size() + " more");
+                + (sometimes.isEmpty() ? "" : ", and in some trials of " + sometimes.size() + " more");
     }
 
     private String among(List<VariantRecord> some) {

@@ -1,7 +1,5 @@
 package dev.drydock.report.block;
 
-import dev.drydock.report.wording.LineBreaks;
-import java.util.Map;
 import static j2html.TagCreator.code;
 import static j2html.TagCreator.div;
 import static j2html.TagCreator.each;
@@ -29,11 +27,13 @@ import dev.drydock.record.Section;
 import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.text.JsonMap;
 import dev.drydock.report.text.JsonText;
+import dev.drydock.report.wording.LineBreaks;
 import dev.drydock.report.wording.RunOutcome;
 import j2html.tags.DomContent;
 import j2html.tags.UnescapedText;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
@@ -150,7 +150,9 @@ public final class BlockHtml {
                 cell.marked() ? strong(text) : text,
                 cell.detail().isEmpty()
                         ? PageFrame.nothing()
-                        : words ? code(PageFrame.marked(cell.detail())) : span(cell.detail()).withClass("interval"));
+                        : words
+                                ? code(PageFrame.marked(cell.detail()))
+                                : span(cell.detail()).withClass("interval"));
     }
 
     /** Draws the bars as SVG, without a script. The style sheet sets their width, and lets them end below the drawing. */

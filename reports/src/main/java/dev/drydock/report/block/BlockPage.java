@@ -38,7 +38,9 @@ public final class BlockPage {
                 version,
                 header(
                         h1(title),
-                        div(strong(PageFrame.marked(answer.getFirst())), each(answer.subList(1, answer.size()), PageFrame::sentence))
+                        div(
+                                        strong(PageFrame.marked(answer.getFirst())),
+                                        each(answer.subList(1, answer.size()), PageFrame::sentence))
                                 .withClass("banner " + status.name().toLowerCase(Locale.ROOT))),
                 main(each(sections, blocks::of)));
     }

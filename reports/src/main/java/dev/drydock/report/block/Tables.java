@@ -15,7 +15,8 @@ public final class Tables {
         List<Integer> kept = IntStream.range(0, columns.size())
                 .filter(at -> at == 0
                         || rows.stream()
-                                .anyMatch(row -> !row.get(at).bars().isEmpty() || !Cells.text(row.get(at)).matches("[-–]?")))
+                                .anyMatch(row -> !row.get(at).bars().isEmpty()
+                                        || !Cells.text(row.get(at)).matches("[-–]?")))
                 .boxed()
                 .toList();
         return new Block.Table(

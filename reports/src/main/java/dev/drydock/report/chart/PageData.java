@@ -1,6 +1,5 @@
 package dev.drydock.report.chart;
 
-import dev.drydock.report.figure.Labels;
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
@@ -11,6 +10,7 @@ import dev.drydock.record.TrialCommand;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
+import dev.drydock.report.figure.Labels;
 import dev.drydock.report.wording.Detailed;
 import dev.drydock.report.wording.Places;
 import dev.drydock.report.wording.RunOutcome;

@@ -59,7 +59,8 @@ public final class ComparisonSection {
                 .toList();
         return shown.isEmpty()
                 ? PageFrame.nothing()
-                : section(h2("Pairwise comparisons"), each(shown, this::compared)).withClass("ranking");
+                : section(h2("Pairwise comparisons"), each(shown, this::compared))
+                        .withClass("ranking");
     }
 
     private DomContent compared(Contest contest) {

@@ -1,12 +1,12 @@
 package dev.drydock.report.comparison;
 
-import dev.drydock.report.wording.Words;
 import dev.drydock.record.Comparing;
 import dev.drydock.record.Estimate;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.report.wording.Words;
 import dev.drydock.stats.Comparison;
 import dev.drydock.stats.Comparison.Finding;
 import dev.drydock.stats.Comparison.Pair;
@@ -143,15 +143,15 @@ public record Contest(
     Row spelledOut(Row row) {
         String key = Words.needsKey(row.name()) ? terms.keys().getFirst().replaceAll(".*\\.", "") : "";
         return new Row(
-                        row.at(),
-                        Words.setting(key, row.name()),
-                        row.rank(),
-                        row.mean(),
-                        row.againstBest(),
-                        row.againstBaseline(),
-                        row.gapShare(),
-                        row.lost(),
-                        row.drawback());
+                row.at(),
+                Words.setting(key, row.name()),
+                row.rank(),
+                row.mean(),
+                row.againstBest(),
+                row.againstBaseline(),
+                row.gapShare(),
+                row.lost(),
+                row.drawback());
     }
 
     /** Returns true if a compared variant has this drawback. */

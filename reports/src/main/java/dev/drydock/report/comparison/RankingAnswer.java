@@ -1,11 +1,10 @@
 package dev.drydock.report.comparison;
 
-import dev.drydock.report.wording.SettingWords;
-import dev.drydock.record.Measures;
 import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Circumstance;
 import dev.drydock.record.Comparing;
 import dev.drydock.record.Measure;
+import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
@@ -14,6 +13,7 @@ import dev.drydock.report.comparison.Contest.Row;
 import dev.drydock.report.wording.LeftOutWords;
 import dev.drydock.report.wording.MoreTrialsWords;
 import dev.drydock.report.wording.Quantities;
+import dev.drydock.report.wording.SettingWords;
 import dev.drydock.report.wording.Words;
 import dev.drydock.stats.Comparison;
 import dev.drydock.verdict.LeftOut;
@@ -71,12 +71,18 @@ public final class RankingAnswer {
     /** Returns true if a variant ranks first in its comparison. */
     public static boolean leads(RunRecord run, VariantRecord variant) {
         return bestFirst(Contest.of(run)).stream()
-                .flatMap(contest -> contest.ranking().leader().map(first -> contest.records().get(first.variant())).stream())
+                .flatMap(contest ->
+                        contest
+                                .ranking()
+                                .leader()
+                                .map(first -> contest.records().get(first.variant()))
+                                .stream())
                 .anyMatch(first -> first.settings().equals(variant.settings()));
     }
 
     private static String why(Comparing terms) {
-        return ": fewer than two variants have a value for " + Words.code(Measures.suggested(terms.measure())) + " in every trial.";
+        return ": fewer than two variants have a value for " + Words.code(Measures.suggested(terms.measure()))
+                + " in every trial.";
     }
 
     /**
@@ -175,15 +181,16 @@ public final class RankingAnswer {
         if (competing.stream()
                 .flatMap(row -> row.againstBest().stream())
                 .allMatch(pair -> pair.isIdentical() && ranking.relation(pair) == Relation.EQUAL)) {
-            return ListText.of(names(competing.stream()), "and") + " had the same " + Words.phrase(measure) + ": " + value;
+            return ListText.of(names(competing.stream()), "and") + " had the same " + Words.phrase(measure) + ": "
+                    + value;
         }
         String superlative = Contests.best(measure) + (ofAll ? "" : " among eligible variants") + ": " + value;
         if (contest.winner().isPresent()) {
             return best.name() + " had the " + superlative;
         }
         return (competing.getLast().rank() == 1
-                        ? ListText.of(names(competing.stream()), "and") + " are tied on " + Words.phrase(measure)
-                                + ": " + value
+                        ? ListText.of(names(competing.stream()), "and") + " are tied on " + Words.phrase(measure) + ": "
+                                + value
                         : best.name() + " appeared to have the " + superlative)
                 + ties(ranking, competing, comparison.trials());
     }
@@ -200,10 +207,11 @@ public final class RankingAnswer {
                         .map(names -> " It is " + Contests.WITHIN + " of " + names + ".")
                         .orElse("")
                 + those.apply(Relation.TOO_FEW_TRIALS)
-                        .map(names -> " " + (trials == 1 ? "One trial" : trials + " trials") + " cannot distinguish " + it
-                                + " from " + names + "; try "
-                                + MoreTrialsWords.option(
-                                        ranking.trialsToDecide().orElseThrow()) + ".")
+                        .map(names ->
+                                " " + (trials == 1 ? "One trial" : trials + " trials") + " cannot distinguish " + it
+                                        + " from " + names + "; try "
+                                        + MoreTrialsWords.option(
+                                                ranking.trialsToDecide().orElseThrow()) + ".")
                         .orElse("")
                 + those.apply(Relation.TOO_SHORT_TRIALS)
                         .map(names -> " The trials are too short to tell " + it + " from " + names

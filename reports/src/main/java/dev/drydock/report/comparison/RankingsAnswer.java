@@ -1,6 +1,5 @@
 package dev.drydock.report.comparison;
 
-import java.util.function.Function;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Measure;
@@ -18,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -61,7 +61,8 @@ record RankingsAnswer(RunRecord run, List<Contest> contests, int all) {
 
     private String leads() {
         Map<String, List<Contest>> byLeader = new LinkedHashMap<>();
-        contests.forEach(contest -> byLeader.computeIfAbsent(leader(contest, row -> contest.spelledOut(row).name()), key -> new ArrayList<>())
+        contests.forEach(contest -> byLeader.computeIfAbsent(
+                        leader(contest, row -> contest.spelledOut(row).name()), key -> new ArrayList<>())
                 .add(contest));
         List<String> parts = byLeader.entrySet().stream()
                 .limit(MOST_NAMED)

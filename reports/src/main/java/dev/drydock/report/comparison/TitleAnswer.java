@@ -1,11 +1,11 @@
 package dev.drydock.report.comparison;
 
-import dev.drydock.report.wording.Words;
 import dev.drydock.record.Measure;
 import dev.drydock.report.comparison.Contest.Drawback;
 import dev.drydock.report.comparison.Contest.Row;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Titles;
+import dev.drydock.report.wording.Words;
 import dev.drydock.stats.Comparison;
 import dev.drydock.stats.Comparison.Finding;
 import java.util.List;

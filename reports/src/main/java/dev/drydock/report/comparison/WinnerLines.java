@@ -50,7 +50,8 @@ public final class WinnerLines {
                 .orElse(rows.getFirst());
         String name = contest.spelledOut(best).name();
         String lead = best.at() != rows.getFirst().at()
-                ? ProxyAdvice.lack(missing.orElseThrow()) + " Of the policies that it supports, " + name + " ranks first."
+                ? ProxyAdvice.lack(missing.orElseThrow()) + " Of the policies that it supports, " + name
+                        + " ranks first."
                 : name + (contest.winner().isPresent() ? " wins." : " ranks first, but is not a clear winner.");
         int current =
                 contest.named(Circumstance.CURRENT_POLICY.of(run).orElse("")).orElse(-1);
@@ -58,7 +59,9 @@ public final class WinnerLines {
             boolean isEqual = row.againstBest().map(contest.ranking()::relation).equals(Optional.of(Relation.EQUAL));
             if (row.at() == current
                     && (current == best.at() || (isEqual && contest.winner().isEmpty()))) {
-                String why = current == best.at() ? lead : contest.spelledOut(row).name() + " is " + Contests.WITHIN + " of the best.";
+                String why = current == best.at()
+                        ? lead
+                        : contest.spelledOut(row).name() + " is " + Contests.WITHIN + " of the best.";
                 return lines(run, contest, row).stream()
                         .map(same -> ProxyAdvice.keep(same, row.name(), label + why))
                         .toList();

@@ -26,7 +26,9 @@ public final class CureSection {
 
     private static DomContent html(CureWords words) {
         String lead = CureWords.joined(words.variant(), words.blame());
-        return div(iff(!lead.isEmpty(), PageFrame.sentence(LineBreaks.unbroken(lead))), each(words.advice(), CureSection::advice))
+        return div(
+                        iff(!lead.isEmpty(), PageFrame.sentence(LineBreaks.unbroken(lead))),
+                        each(words.advice(), CureSection::advice))
                 .withId("cures");
     }
 

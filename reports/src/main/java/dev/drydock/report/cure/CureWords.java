@@ -1,6 +1,5 @@
 package dev.drydock.report.cure;
 
-import dev.drydock.report.wording.SettingWords;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.CommandLineText;
@@ -11,6 +10,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.report.proxy.ProxyAdvice;
 import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.Quantities;
+import dev.drydock.report.wording.SettingWords;
 import dev.drydock.report.wording.Words;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +47,8 @@ public final class CureWords {
     public String variant() {
         return run.variants().size() == 1 || found.reruns() == 0
                 ? ""
-                : "The reruns used " + new SettingWords(run).of(List.of(run.variants().get(found.variant()))) + ".";
+                : "The reruns used "
+                        + new SettingWords(run).of(List.of(run.variants().get(found.variant()))) + ".";
     }
 
     /** Names the events that the failure is due to, and says why all cures add capacity; nothing if neither applies. */
@@ -61,7 +62,8 @@ public final class CureWords {
             return "";
         }
         String names = Words.few(events.stream()
-                .map(event -> joined(Words.code(event.kind() + (event.target().isEmpty() ? "" : ": " + event.target())),
+                .map(event -> joined(
+                        Words.code(event.kind() + (event.target().isEmpty() ? "" : ": " + event.target())),
                         event.at().isEmpty() ? "" : "at " + event.at(),
                         "(" + Words.code(key(event.key())) + ")"))
                 .toList());
@@ -235,13 +237,15 @@ public final class CureWords {
     private String effect(Cures.Shift shift, String conjunction) {
         return shift == null || value(shift, shift.before()).equals(value(shift, shift.after()))
                 ? ""
-                : moved(shift) + " to " + value(shift, shift.after())
-                        + (isMean(shift) ? " on average" : "") + ", " + conjunction + " ";
+                : moved(shift) + " to " + value(shift, shift.after()) + (isMean(shift) ? " on average" : "") + ", "
+                        + conjunction + " ";
     }
 
     /** The reruns may vary even if the run's own trials did not. */
     private boolean isMean(Cures.Shift shift) {
-        return Means.hidesMean(shift.measure()) && shift.after() > 0 && run.variants().get(found.variant()).trialsDone() > 1;
+        return Means.hidesMean(shift.measure())
+                && shift.after() > 0
+                && run.variants().get(found.variant()).trialsDone() > 1;
     }
 
     private static String moved(Cures.Shift shift) {

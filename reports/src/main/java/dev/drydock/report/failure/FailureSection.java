@@ -1,10 +1,10 @@
 package dev.drydock.report.failure;
 
-import static j2html.TagCreator.iff;
 import static j2html.TagCreator.b;
 import static j2html.TagCreator.details;
 import static j2html.TagCreator.div;
 import static j2html.TagCreator.each;
+import static j2html.TagCreator.iff;
 import static j2html.TagCreator.p;
 import static j2html.TagCreator.pre;
 import static j2html.TagCreator.summary;
@@ -98,7 +98,8 @@ public final class FailureSection {
 
     /** Returns the section, headed by the answer of the run and by its picture, unless the failure has a drawing of its own. */
     public DomContent html(String answer, DomContent picture) {
-        List<Failure> rest = shown.stream().filter(each -> !drawn.contains(each)).toList();
+        List<Failure> rest =
+                shown.stream().filter(each -> !drawn.contains(each)).toList();
         int open = Math.min(rest.size(), run.variants().size() > 1 ? 1 : MOST);
         boolean own = run.comparing() == null
                 && (!drawn.isEmpty() || shown.getFirst().anomaly().isPresent());

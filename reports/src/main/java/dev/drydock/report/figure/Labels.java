@@ -1,19 +1,19 @@
 package dev.drydock.report.figure;
 
-import dev.drydock.report.wording.VariantWords;
-import dev.drydock.verdict.SweepMatrix;
-import java.util.stream.IntStream;
 import dev.drydock.record.FigureOptions;
 import dev.drydock.record.FigureOptions.Axis;
 import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
 import dev.drydock.report.wording.RunOutcome;
+import dev.drydock.report.wording.VariantWords;
+import dev.drydock.verdict.SweepMatrix;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The words of a run's figures, which are read without the scenario. What the user has set comes first, then what the code
@@ -148,7 +148,8 @@ public final class Labels {
     /** Returns the name of a value that needs no key. */
     private Optional<String> ownName(String key, String value, Map<String, String> names) {
         boolean alone = key.equals(VariantNames.POINT) || VariantNames.isPolicy(key);
- return VariantWords.title(options, names, key, value).or(() -> Optional.of(VariantNames.shown(value)).filter(some -> alone));
+        return VariantWords.title(options, names, key, value)
+                .or(() -> Optional.of(VariantNames.shown(value)).filter(some -> alone));
     }
 
     /** Among several settings a word has no key, to keep names short: {@code Raft, lease}. */

@@ -124,7 +124,8 @@ public record LineChart(Scale x, List<Plot> plots, List<Estimate> spans) impleme
             picture.extend(i == 0 ? 0 : 9);
             legend(picture, plot, explained, left);
             double room = (picture.width() - Picture.MARGIN - left) / 1.2;
-            for (String label : plot.label.isEmpty() ? List.<String>of() : Lettering.lines(plot.label, Picture.NORMAL, room)) {
+            for (String label :
+                    plot.label.isEmpty() ? List.<String>of() : Lettering.lines(plot.label, Picture.NORMAL, room)) {
                 double y = picture.extend(Lettering.LINE) + 16;
                 picture.text(new Picture.Text(left, y, label, Picture.NORMAL, 0, Picture.INK, true, false));
             }
@@ -167,8 +168,11 @@ public record LineChart(Scale x, List<Plot> plots, List<Estimate> spans) impleme
 
     private double height(Picture picture, Plot plot) {
         if (!plot.y.rows().isEmpty()) {
-            int lines = plot.y.rows().stream().map(name -> Axes.name(picture, name).size()).reduce(1, Math::max);
-            return Lettering.LINE * Math.max(plot.rowHeight(), Math.min(MOST_NAME_LINES, lines))
+            int lines = plot.y.rows().stream()
+                    .map(name -> Axes.name(picture, name).size())
+                    .reduce(1, Math::max);
+            return Lettering.LINE
+                    * Math.max(plot.rowHeight(), Math.min(MOST_NAME_LINES, lines))
                     * Math.min(MOST_ROWS, plot.y.rows().size() + 0.2);
         }
         double whole = Math.clamp(0.55 * picture.width(), 160, 320);

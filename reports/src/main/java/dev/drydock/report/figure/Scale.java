@@ -198,7 +198,8 @@ public record Scale(
     /** Returns the label of an axis with its unit in brackets, unless it ends with that already. */
     static String titled(Axis axis, Quantities.Scale unit, boolean log) {
         String name = axis.label().orElseThrow();
-        String suffix = unit.suffix().equals("/s") ? "per second" : unit.suffix().strip();
+        String suffix =
+                unit.suffix().equals("/s") ? "per second" : unit.suffix().strip();
         if (unit.suffix().equals("/s") && name.matches(".*([a-z]s|per second|/s[)\\]]?)")) {
             // Things are counted per second, unless the label says so already.
             name += name.matches(".*[a-z]s") ? " per second" : "";

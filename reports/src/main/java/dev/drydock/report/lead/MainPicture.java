@@ -1,9 +1,5 @@
 package dev.drydock.report.lead;
 
-import dev.drydock.report.figure.LineChart;
-import dev.drydock.report.figure.Picture;
-import dev.drydock.report.figure.Chart;
-import java.util.List;
 import static j2html.TagCreator.div;
 import static j2html.TagCreator.each;
 import static j2html.TagCreator.figcaption;
@@ -19,7 +15,10 @@ import dev.drydock.report.answer.Answer;
 import dev.drydock.report.comparison.Contest;
 import dev.drydock.report.curves.DistributionFigure;
 import dev.drydock.report.curves.LatencyFigure;
+import dev.drydock.report.figure.Chart;
+import dev.drydock.report.figure.LineChart;
 import dev.drydock.report.figure.PaperFigure;
+import dev.drydock.report.figure.Picture;
 import dev.drydock.report.live.LiveFigure;
 import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.sweep.SweepFigures;
@@ -30,6 +29,7 @@ import dev.drydock.verdict.MeasureOrder;
 import dev.drydock.verdict.SweptAxis;
 import dev.drydock.verdict.Variants;
 import j2html.tags.DomContent;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -147,7 +147,10 @@ public final class MainPicture {
         List<Picture> pictures = charts.size() == 1
                 ? List.of(new PaperFigure("", panels.title(), "", charts.getFirst(), whole).picture())
                 : LineChart.sharingLegend(
-                        panels.title(), charts.stream().map(LineChart.class::cast).toList(), whole, millimetres);
+                        panels.title(),
+                        charts.stream().map(LineChart.class::cast).toList(),
+                        whole,
+                        millimetres);
         return div(each(pictures, picture -> rawHtml(picture.svg()))).withClasses("drawing", layout);
     }
 }

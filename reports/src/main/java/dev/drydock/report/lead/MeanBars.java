@@ -1,7 +1,5 @@
 package dev.drydock.report.lead;
 
-import dev.drydock.report.wording.Quantities;
-import dev.drydock.report.wording.Titles;
 import dev.drydock.record.Estimate;
 import dev.drydock.record.FigureOptions;
 import dev.drydock.record.Measure;
@@ -16,6 +14,8 @@ import dev.drydock.report.figure.Look;
 import dev.drydock.report.figure.Scale;
 import dev.drydock.report.figure.Value;
 import dev.drydock.report.sweep.Marks;
+import dev.drydock.report.wording.Quantities;
+import dev.drydock.report.wording.Titles;
 import dev.drydock.verdict.SweepMatrix;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +51,9 @@ final class MeanBars {
             for (int i = 0; i < rows.size(); i++) {
                 add(
                         rows.get(i).rank() == 0 ? references : ranked,
-                        contest.records().get(rows.get(i).at()), i, true);
+                        contest.records().get(rows.get(i).at()),
+                        i,
+                        true);
             }
             if (!rows.isEmpty() && plots.size() < Panels.MOST) {
                 String name = references.isEmpty() ? "" : "Reference, not ranked";
@@ -65,8 +67,9 @@ final class MeanBars {
 
     /** Returns the variants in their own order, and in groups if two settings are swept; empty if none has the measure. */
     Optional<Panels> inOrder() {
-        Optional<SweepMatrix> matrix =
-                SweepMatrix.of(run).map(labels::worded).filter(some -> some.rows().size() <= MOST_ROWS);
+        Optional<SweepMatrix> matrix = SweepMatrix.of(run)
+                .map(labels::worded)
+                .filter(some -> some.rows().size() <= MOST_ROWS);
         return panels(" by variant", List.of(matrix.map(this::grouped).orElseGet(this::listed)));
     }
 
@@ -90,7 +93,8 @@ final class MeanBars {
                 add(
                         points,
                         run.variants().get(matrix.cells().get(row).get(i)),
-                        fits ? row + (i + 1.0) / (columns + 1) - 0.5 : row, fits);
+                        fits ? row + (i + 1.0) / (columns + 1) - 0.5 : row,
+                        fits);
             }
             lines.add(new Line(
                     matrix.columnKey() + ": " + matrix.columns().get(i),

@@ -57,7 +57,8 @@ public final class LiveAnswer {
                         (each.measured().value() == 0) != (each.simulated().value() == 0))
                 .map(each -> key.measure().phrase() + " was "
                         + Quantities.format(each.measured().value(), each.unit())
-                        + " in the live run and " + Quantities.format(each.simulated().value(), each.unit())
+                        + " in the live run and "
+                        + Quantities.format(each.simulated().value(), each.unit())
                         + " in the simulation"
                         + (key.variants().size() > 1 || !key.everywhere() ? ", for one variant." : "."));
     }

@@ -173,8 +173,8 @@ final class LiveWords {
         if (outside.isEmpty()) {
             return opening + ".";
         }
-        return opening + ", with " + outside.size() + " out of tolerance: "
-                + ListText.first(outside, MOST_NAMED, "; ") + ".";
+        return opening + ", with " + outside.size() + " out of tolerance: " + ListText.first(outside, MOST_NAMED, "; ")
+                + ".";
     }
 
     /** Summarises how the pairs of a ranking came out live. */

@@ -1,25 +1,25 @@
 package dev.drydock.report.live;
 
-import dev.drydock.verdict.Variants;
-import dev.drydock.verdict.MeasureOrder.Reason;
-import dev.drydock.record.Measure;
-import java.util.stream.Collectors;
-import java.util.TreeMap;
-import java.util.Map;
 import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Circumstance;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.LiveComparison.Ranking;
 import dev.drydock.record.LiveComparison.Status;
+import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.verdict.LiveMeasure;
 import dev.drydock.verdict.MeasureOrder;
+import dev.drydock.verdict.MeasureOrder.Reason;
 import dev.drydock.verdict.RunVerdict;
+import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Whether the simulation was close enough in the measures that a scenario is about, and what decides the rest.

@@ -1,6 +1,5 @@
 package dev.drydock.report.matrix;
 
-import dev.drydock.report.figure.Labels;
 import dev.drydock.record.Block;
 import dev.drydock.record.Cell;
 import dev.drydock.record.Column;
@@ -8,6 +7,7 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.report.block.Cells;
+import dev.drydock.report.figure.Labels;
 import dev.drydock.report.sweep.TableMeasures;
 import dev.drydock.report.wording.Means;
 import dev.drydock.verdict.MeasureOrder;

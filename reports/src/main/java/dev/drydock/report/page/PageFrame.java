@@ -1,7 +1,5 @@
 package dev.drydock.report.page;
 
-import java.util.stream.IntStream;
-import j2html.tags.specialized.PTag;
 import static j2html.TagCreator.body;
 import static j2html.TagCreator.code;
 import static j2html.TagCreator.div;
@@ -25,6 +23,7 @@ import j2html.TagCreator;
 import j2html.tags.DomContent;
 import j2html.tags.specialized.DivTag;
 import j2html.tags.specialized.HeadTag;
+import j2html.tags.specialized.PTag;
 import j2html.tags.specialized.TrTag;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,6 +38,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -70,8 +70,7 @@ public final class PageFrame {
                         head(title, styles, hashes(scripts, charts)),
                         body(
                                 each(content),
-                                footer(p("Drydock " + version
-                                        + ". This page is a single file that works offline.")),
+                                footer(p("Drydock " + version + ". This page is a single file that works offline.")),
                                 each(
                                         elements,
                                         (id, json) -> script(rawHtml(json))

@@ -57,7 +57,9 @@ final class Ruler {
                     : Ticks.round((100 - low) / 3, 100 - low, 1, 2, 5).getLast();
             toTicks = value -> -FastMath.log(factor, Math.max(1e-12, 100 - value) / first);
             fromTicks = tick -> 100 - rounded(first * FastMath.pow(factor, -tick));
-        } else if (scale.swept().isEmpty() && high >= 5 * low && Ticks.round(low, high, 1).size() < 3) {
+        } else if (scale.swept().isEmpty()
+                && high >= 5 * low
+                && Ticks.round(low, high, 1).size() < 3) {
             toTicks = value -> perDecade(FastMath.log10(Math.max(Double.MIN_VALUE, value)), ROUND, THIRDS);
             fromTicks = tick -> rounded(FastMath.pow(10, perDecade(tick, THIRDS, ROUND)));
         } else {

@@ -1,6 +1,5 @@
 package dev.drydock.report.proxy;
 
-import dev.drydock.report.page.PageFrame;
 import static j2html.TagCreator.code;
 import static j2html.TagCreator.div;
 import static j2html.TagCreator.each;
@@ -9,6 +8,7 @@ import static j2html.TagCreator.pre;
 
 import dev.drydock.record.Json;
 import dev.drydock.record.ProxyLines;
+import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.wording.Words;
 import j2html.tags.DomContent;

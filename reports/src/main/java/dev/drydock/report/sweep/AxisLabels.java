@@ -1,6 +1,5 @@
 package dev.drydock.report.sweep;
 
-import dev.drydock.report.wording.Words;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.FigureOptions;
@@ -11,6 +10,7 @@ import dev.drydock.record.VariantRecord;
 import dev.drydock.report.figure.Labels;
 import dev.drydock.report.figure.Scale;
 import dev.drydock.report.wording.Quantities;
+import dev.drydock.report.wording.Words;
 import dev.drydock.verdict.SweptAxis;
 import java.util.List;
 import java.util.Map;
@@ -81,10 +81,11 @@ public record AxisLabels(SweptAxis axis) {
     /** Returns a clause that names the keys which change with this one; empty if there are none. */
     public Optional<String> together(RunRecord run) {
         List<String> names = axis.along().stream()
-                .map(other -> Words.code(VariantNames.shortKey(run, other))).toList();
+                .map(other -> Words.code(VariantNames.shortKey(run, other)))
+                .toList();
         return names.isEmpty()
                 ? Optional.empty()
-                : Optional.of(ListText.of(names, "and") + " "
-                        + CountText.form(names.size(), "changes", "change") + " along with " + Words.code(axis.name()));
+                : Optional.of(ListText.of(names, "and") + " " + CountText.form(names.size(), "changes", "change")
+                        + " along with " + Words.code(axis.name()));
     }
 }

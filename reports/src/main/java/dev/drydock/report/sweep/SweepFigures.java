@@ -1,6 +1,5 @@
 package dev.drydock.report.sweep;
 
-import java.util.stream.IntStream;
 import dev.drydock.record.Estimate;
 import dev.drydock.record.FigureOptions;
 import dev.drydock.record.Measure;
@@ -38,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /** The figures of a sweep over numbers: curves over a key, heat maps over two, and latency over throughput. */
 public final class SweepFigures {
@@ -165,7 +165,11 @@ public final class SweepFigures {
     }
 
     private Optional<Shown> overKey(SweptAxis axis, Panel panel, Measure measure) {
-        List<Line> lines = lines(panel, List.of(panel), measure, variant -> Optional.of(Value.exact(axis.at(variant))),
+        List<Line> lines = lines(
+                panel,
+                List.of(panel),
+                measure,
+                variant -> Optional.of(Value.exact(axis.at(variant))),
                 curve -> boundaries(axis, curve));
         return chart(new AxisLabels(axis).scale(labels), measure, List.of(lines), List.of(panel))
                 .map(chart -> new Shown(
@@ -188,10 +192,13 @@ public final class SweepFigures {
         String name = latency.traits().ownable() ? latency.sibling(Measures.GOODPUT) : Measures.THROUGHPUT;
         // Panels with the same curves share a legend, which cannot name the bottlenecks of each.
         boolean repeated = panels.stream().map(Panel::shared).distinct().count() > 1;
-        List<Panel> named = repeated ? panels : panels.stream().map(panel -> withBottlenecks(axis, panel)).toList();
+        List<Panel> named = repeated
+                ? panels
+                : panels.stream().map(panel -> withBottlenecks(axis, panel)).toList();
         List<List<Line>> plots = named.stream()
                 .map(panel -> lines(
-                        panel, named,
+                        panel,
+                        named,
                         latency,
                         variant -> Variants.summary(variant, name).map(MeasureSummary::mean),
                         curve -> List.of()))
@@ -205,9 +212,10 @@ public final class SweepFigures {
         load(axis).ifPresent(any -> rates.add(Value.exact(0)));
         Measure rate = Variants.measure(run, name).orElseThrow();
         Scale x = Scale.measured(labels.axis(rate), rate.unit(), rates);
-        boolean limits = !repeated && load(axis).stream()
-                .flatMap(curves -> curves.peaks().stream())
-                .anyMatch(peak -> BottleneckWords.ofCurve(peak).isPresent());
+        boolean limits = !repeated
+                && load(axis).stream()
+                        .flatMap(curves -> curves.peaks().stream())
+                        .anyMatch(peak -> BottleneckWords.ofCurve(peak).isPresent());
         return chart(x, latency, plots, panels)
                 .map(chart -> new Shown(
                         chart,
@@ -249,14 +257,21 @@ public final class SweepFigures {
             Function<VariantRecord, Optional<Estimate>> x,
             Function<List<VariantRecord>, List<Estimate>> boundaries) {
         List<Line> lines = new ArrayList<>();
-        List<String> names = all.stream().flatMap(each -> each.curves().keySet().stream()).distinct().toList();
+        List<String> names = all.stream()
+                .flatMap(each -> each.curves().keySet().stream())
+                .distinct()
+                .toList();
         for (Map.Entry<String, List<VariantRecord>> curve : panel.curves().entrySet()) {
             List<VariantRecord> variants = curve.getValue();
             List<Line.Point> points = variants.stream()
                     .map(variant -> new Line.Point(x.apply(variant), marks.value(variant, measure)))
                     .toList();
-            Line simulated =
-                    new Line(curve.getKey(), Line.Style.MEANS, Look.of(names.indexOf(curve.getKey())), points, boundaries.apply(variants));
+            Line simulated = new Line(
+                    curve.getKey(),
+                    Line.Style.MEANS,
+                    Look.of(names.indexOf(curve.getKey())),
+                    points,
+                    boundaries.apply(variants));
             lines.addAll(TheoryLines.with(simulated, variants, measure));
         }
         return lines;
@@ -304,7 +319,8 @@ public final class SweepFigures {
         return Optional.of(new LineChart(
                 x,
                 IntStream.range(0, plots.size())
-                        .mapToObj(i -> new LineChart.Plot(plots.size() == 1 ? "" : panels.get(i).label(), y, plots.get(i), bounds))
+                        .mapToObj(i -> new LineChart.Plot(
+                                plots.size() == 1 ? "" : panels.get(i).label(), y, plots.get(i), bounds))
                         .toList(),
                 List.of()));
     }

@@ -1,6 +1,5 @@
 package dev.drydock.report.sweep;
 
-import dev.drydock.report.page.PageFrame;
 import static j2html.TagCreator.button;
 import static j2html.TagCreator.div;
 import static j2html.TagCreator.each;
@@ -18,6 +17,7 @@ import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.figure.PaperFigure;
+import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.text.JsonMap;
 import dev.drydock.report.text.JsonText;
 import dev.drydock.verdict.MeasureOrder;
@@ -117,7 +117,7 @@ public final class SweepSection {
                 iff(
                         leftOut > 0,
                         PageFrame.note("To keep this page small, it omits the charts of "
-                                        + CountText.grouped(leftOut, "further measure")
-                                        + ". List one under `answer` to chart it; `measures.csv` has all the numbers.")));
+                                + CountText.grouped(leftOut, "further measure")
+                                + ". List one under `answer` to chart it; `measures.csv` has all the numbers.")));
     }
 }

@@ -1,6 +1,5 @@
 package dev.drydock.report.why;
 
-import dev.drydock.report.block.Tables;
 import dev.drydock.record.Block;
 import dev.drydock.record.CauseSummary;
 import dev.drydock.record.Cell;
@@ -10,6 +9,7 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.report.block.Tables;
 import dev.drydock.report.wording.CauseWords;
 import dev.drydock.verdict.Blame;
 import dev.drydock.verdict.Variants;

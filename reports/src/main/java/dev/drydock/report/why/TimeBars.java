@@ -1,6 +1,5 @@
 package dev.drydock.report.why;
 
-import dev.drydock.report.figure.Labels;
 import static j2html.TagCreator.div;
 import static j2html.TagCreator.each;
 import static j2html.TagCreator.li;
@@ -19,6 +18,7 @@ import static j2html.TagCreator.ul;
 import dev.drydock.record.Cause;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.TimeSpent;
+import dev.drydock.report.figure.Labels;
 import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.player.PlayerCommand;
 import dev.drydock.report.player.PlayerControls;

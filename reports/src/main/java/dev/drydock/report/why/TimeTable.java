@@ -1,6 +1,5 @@
 package dev.drydock.report.why;
 
-import dev.drydock.report.block.Tables;
 import dev.drydock.record.Block;
 import dev.drydock.record.Cause;
 import dev.drydock.record.Cell;
@@ -8,6 +7,7 @@ import dev.drydock.record.Column;
 import dev.drydock.record.Measure.Unit;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.TimeSpent;
+import dev.drydock.report.block.Tables;
 import dev.drydock.report.wording.CauseWords;
 import dev.drydock.verdict.MeasureOrder;
 import java.util.ArrayList;

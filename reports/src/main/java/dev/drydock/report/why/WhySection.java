@@ -84,7 +84,8 @@ public final class WhySection implements SectionProvider {
                             String heading = "Latency breakdown: " + words.things(each.of());
                             DomContent bars = new TimeBars(run, each).html();
                             DomContent table = html.of(List.of(TimeTable.of(run, each)));
-                            return each.equals(times.getFirst()) && run.variants().size() <= MOST_UNFOLDED
+                            return each.equals(times.getFirst())
+                                            && run.variants().size() <= MOST_UNFOLDED
                                     ? each(h3(heading), bars, details(summary("Parts and their settings"), table))
                                     : details(summary(heading), bars, table).withClass("printed");
                         }))

@@ -84,8 +84,8 @@ public final class RunOutcome {
         VariantRecord variant = run.variants().getFirst();
         List<String> tiers =
                 Bottlenecks.of(variant).stream().map(Bottleneck::tier).toList();
-        return Optional.of(
-                        "No steady state was reached" + (tiers.isEmpty() ? "" : " in " + ListText.of(tiers, "and")) + ".")
+        return Optional.of("No steady state was reached" + (tiers.isEmpty() ? "" : " in " + ListText.of(tiers, "and"))
+                        + ".")
                 .filter(any -> Overload.isAnywhere(variant));
     }
 

@@ -1,13 +1,13 @@
 package dev.drydock.report.wording;
 
-import java.util.Comparator;
-import dev.drydock.record.FigureOptions;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.protocol.text.ListText;
+import dev.drydock.record.FigureOptions;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -43,12 +43,16 @@ public final class SettingWords {
         if (all.isEmpty() || !isMain(all.getFirst().key())) {
             return "the variant with " + of(some);
         }
-        return text(all.subList(0, 1)) + (all.size() == 1 ? "" : " with " + text(all.subList(1, all.size()))) + others(some);
+        return text(all.subList(0, 1))
+                + (all.size() == 1 ? "" : " with " + text(all.subList(1, all.size())))
+                + others(some);
     }
 
     /** Returns true if one value of one key names these variants. */
     public boolean isShort(List<VariantRecord> some) {
-        return distinctive(some).filter(all -> all.size() == 1 && all.getFirst().values().size() == 1).isPresent();
+        return distinctive(some)
+                .filter(all -> all.size() == 1 && all.getFirst().values().size() == 1)
+                .isPresent();
     }
 
     /** Returns the words for several sets. If the run sweeps one key, later values leave it out, unless they have no unit. */
@@ -148,7 +152,12 @@ public final class SettingWords {
         return settings.stream()
                 .map(each -> ListText.of(
                         IntStream.range(0, each.values().size())
-                                .mapToObj(i -> name(each.key(), each.values().get(i), i == 0 && (withKeys || isBare(each.values().get(i)))))
+                                .mapToObj(i -> name(
+                                        each.key(),
+                                        each.values().get(i),
+                                        i == 0
+                                                && (withKeys
+                                                        || isBare(each.values().get(i)))))
                                 .toList(),
                         "or"))
                 .collect(Collectors.joining(" and "));
@@ -160,19 +169,25 @@ public final class SettingWords {
 
     private String name(String key, String value, boolean withKey) {
         if (value.equals(UNSET)) {
- return "the default " + Words.code(VariantNames.shortKey(run, key));
- } else if (key.equals("nodes.group.count") && value.matches("\\d{1,9}") && title(key, value).isEmpty()) {
+            return "the default " + Words.code(VariantNames.shortKey(run, key));
+        } else if (key.equals("nodes.group.count")
+                && value.matches("\\d{1,9}")
+                && title(key, value).isEmpty()) {
             return CountText.of(Integer.parseInt(value), "node");
         }
         String brief = withoutRemark(whole(key, value));
-        boolean unique = count(other -> !value(other, key).equals(value) && withoutRemark(whole(key, value(other, key))).equals(brief)) == 0;
+        boolean unique = count(other -> !value(other, key).equals(value)
+                        && withoutRemark(whole(key, value(other, key))).equals(brief))
+                == 0;
         String name = unique ? brief : whole(key, value);
         if (title(key, value).isPresent()) {
             return name;
-        } else if (key.equals(VariantNames.POINT) || count(other -> Words.isLabel(withoutRemark(VariantNames.shown(value(other, key))))) > 0) {
+        } else if (key.equals(VariantNames.POINT)
+                || count(other -> Words.isLabel(withoutRemark(VariantNames.shown(value(other, key))))) > 0) {
             return Words.quoted(name);
         }
-        boolean keyed = withKey && (Words.needsKey(name) || !VariantNames.named(run, key, "").isEmpty());
+        boolean keyed = withKey
+                && (Words.needsKey(name) || !VariantNames.named(run, key, "").isEmpty());
         return Words.setting(keyed ? VariantNames.shortKey(run, key) : "", name);
     }
 
@@ -182,13 +197,14 @@ public final class SettingWords {
 
     /** A sentence with the results needs no remark such as that of {@code 15s (cure)}. */
     private static String withoutRemark(String name) {
- return name.replaceFirst(" \\([a-z]+\\)$", "");
+        return name.replaceFirst(" \\([a-z]+\\)$", "");
     }
 
     /** A policy keeps its own name, which is what users set. */
     private Optional<String> title(String key, String value) {
         FigureOptions options = run.figures() == null ? FigureOptions.DEFAULTS : run.figures();
-        return VariantWords.title(VariantNames.isPolicy(key) ? FigureOptions.DEFAULTS : options, options.names(), key, value);
+        return VariantWords.title(
+                VariantNames.isPolicy(key) ? FigureOptions.DEFAULTS : options, options.names(), key, value);
     }
 
     private static boolean isMain(String key) {

@@ -1,13 +1,13 @@
 package dev.drydock.report.wording;
 
-import java.util.Optional;
-import java.util.Map;
-import dev.drydock.record.VariantNames;
-import dev.drydock.record.FigureOptions;
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.record.FigureOptions;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntFunction;
 
 /** Describes the variants of a run in a few words. */
@@ -27,7 +27,8 @@ public final class VariantWords {
                 ? ""
                 : " (" + shown.substring(brace + 2, shown.length() - 1).replace(": ", " = ") + ")";
         return Optional.ofNullable(names.getOrDefault(value, names.get(shown)))
-                .or(() -> Optional.ofNullable(names.getOrDefault(name, options.declared().get(key + "=" + name)))
+                .or(() -> Optional.ofNullable(
+                                names.getOrDefault(name, options.declared().get(key + "=" + name)))
                         .map(title -> title + with));
     }
 

@@ -90,10 +90,9 @@ final class ListCommand implements Callable<Integer> {
             paramLabel = "WHAT",
             defaultValue = "all",
             completionCandidates = Kinds.class,
-            description =
-                    "What to list: symptoms, scenarios, protocols, policies, policy, placements, leader-policies,"
-                            + " orchestrators, topologies, measures or all. Anything else is used to search the"
-                            + " ready-made scenarios. Default: all.")
+            description = "What to list: symptoms, scenarios, protocols, policies, policy, placements, leader-policies,"
+                    + " orchestrators, topologies, measures or all. Anything else is used to search the"
+                    + " ready-made scenarios. Default: all.")
     private String first;
 
     @Parameters(

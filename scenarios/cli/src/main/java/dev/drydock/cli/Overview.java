@@ -45,7 +45,9 @@ final class Overview {
             case SECTION_KEY_FOOTER_HEADING -> usual.render(help);
             case SECTION_KEY_FOOTER ->
                 EXAMPLES + "\n"
-                        + lines("See drydock help COMMAND for details, or drydock --help --full for an overview.", width);
+                        + lines(
+                                "See drydock help COMMAND for details, or drydock --help --full for an overview.",
+                                width);
             default -> ALWAYS.contains(key) ? usual.render(help) : "";
         };
     }

@@ -218,9 +218,7 @@ class CalibrateTruthTest {
     @Tag("simulation")
     void aMeasureThatIsAskedForAndNotComparedIsNamed() throws Exception {
         List<String> faults = List.of("{ at: 3s, crash: leader }", "");
-        for (String asked : List.of(
-                "answer: [leaderless.mean, terms]",
-                "expect: [leaderless.mean < 9s, terms < 9]")) {
+        for (String asked : List.of("answer: [leaderless.mean, terms]", "expect: [leaderless.mean < 9s, terms < 9]")) {
             String text = HEAD + GROUP + asked;
             for (List<String> both : List.of(faults, faults.reversed())) {
                 LiveFiles live = PretendedLiveRun.write(

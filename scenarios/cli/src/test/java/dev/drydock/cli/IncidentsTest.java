@@ -1,7 +1,5 @@
 package dev.drydock.cli;
 
-import dev.drydock.report.wording.SettingWords;
-import java.util.regex.Pattern;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.cli.given.Library;
@@ -10,6 +8,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.answer.Answer;
+import dev.drydock.report.wording.SettingWords;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.load.ScenarioLoader;
@@ -20,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
@@ -102,7 +102,10 @@ class IncidentsTest {
         assertThat(Answer.selection(run).cause()).isPresent();
         assertThat(Answer.to(run, Optional.empty()).rest())
                 .as("that the cure removes the cause")
-                .anyMatch(sentence -> sentence.matches(Pattern.quote("Switching to " + new SettingWords(run).of(List.of(run.variants().getLast()))) + " cut .* from .*"));
+                .anyMatch(sentence -> sentence.matches(
+                        Pattern.quote("Switching to "
+                                        + new SettingWords(run)
+                                                .of(List.of(run.variants().getLast()))) + " cut .* from .*"));
         assertThat(run.variants().stream()
                         .flatMap(variant -> variant.trials().stream())
                         .mapToLong(TrialRecord::events)

@@ -182,8 +182,7 @@ class ShardsTest {
                 TWELVE + "; " + LOAD + "; measure.trials=1; workload.giveUp=3s; faults=[{ at: 1s, crash: [m1, m2] }]";
         assertThat(Answer.of(ScenarioRun.of(IDLE, settings.split("; ", -1)).run())
                         .orElseThrow())
-                .startsWith(
-                        "In the worst shard, the longest outage was 2.00 s or more, and one outlasted its trial")
+                .startsWith("In the worst shard, the longest outage was 2.00 s or more, and one outlasted its trial")
                 .containsPattern("no majority was running, in [2-5] of 12 shards");
     }
 

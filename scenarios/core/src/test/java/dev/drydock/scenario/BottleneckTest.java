@@ -44,7 +44,8 @@ class BottleneckTest {
         assertThat(overloaded(trial)).containsExactly("admin.overloaded", "overloaded", "store.overloaded");
         assertThat(trial.bottlenecks()).singleElement().satisfies(found -> {
             assertThat(found.tier()).isEqualTo("store");
-            assertThat(found.load()).isEqualTo("`store` gets 102/s (60/s from web, 42/s from admin) and can serve 100/s");
+            assertThat(found.load())
+                    .isEqualTo("`store` gets 102/s (60/s from web, 42/s from admin) and can serve 100/s");
             assertThat(found.excess()).isCloseTo(2 / 102.0, within(1e-9));
             assertThat(found.affected()).containsExactly("web", "admin", "store");
         });
@@ -345,8 +346,8 @@ class BottleneckTest {
 
         assertThat(trial.bottlenecks())
                 .singleElement()
-                .satisfies(
-                        found -> assertThat(found.load()).matches("`store` gets 1\\d\\d/s from web and can serve 100/s"));
+                .satisfies(found ->
+                        assertThat(found.load()).matches("`store` gets 1\\d\\d/s from web and can serve 100/s"));
     }
 
     @Test

@@ -60,15 +60,15 @@ class HotMachinesTest {
                         + " | saturated its single core",
                 SPREAD
                         + "workload.arrivals={closed: {clients: 60}}; nodes.cpu.perRequest=5ms; answer=throughput |"
- + " All machines were nearly saturated",
+                        + " All machines were nearly saturated",
                 SPREAD + COSTLY
                         + "machines={groups: [{count: 2, cpu: 4}, {count: 1, cpu: 1}]}; answer=shards.busy.max | 33 % of the average processing power",
                 SPREAD + COSTLY
                         + "faults=[{at: 1s, slow: m2, factor: 3}]; answer=shards.busy.max | because of the fault slow m2",
                 SPREAD
                         + "machines={groups: [{count: 1, cpu: 1, zone: a}, {count: 3, cpu: 1, zone: b}, {count: 3,"
- + " cpu: 1, zone: c}]}; nodes.cpu.perMessage=500us; answer=shards.busy.max | m1 held 12"
- + " replicas, versus an average of 5.1",
+                        + " cpu: 1, zone: c}]}; nodes.cpu.perMessage=500us; answer=shards.busy.max | m1 held 12"
+                        + " replicas, versus an average of 5.1",
                 "workload.arrivals={closed: {clients: 30}}; nodes.disk={sync: 5ms, groupCommit: false}; answer=throughput | waited for disks",
                 "nodes.group.shards.count=1; measure.trials=4; answer=shards.load.max | Each trial's busiest machine",
                 PILED
@@ -139,7 +139,9 @@ class HotMachinesTest {
                 "machines.cpu=8; nodes.cpu.perRequest=10ms; workload.keys={zipf: {count: 1200, exponent: 1.6}};"
                         + " workload.timeout=200ms; workload.giveUp=1s; nodes.raft.electionTimeout=5s..6s; measure.trials=2; answer=shards.busy.max");
 
-        assertThat(Answer.of(run).orElseThrow()).contains("saturated its single core").doesNotContain("no progress");
+        assertThat(Answer.of(run).orElseThrow())
+                .contains("saturated its single core")
+                .doesNotContain("no progress");
     }
 
     @ParameterizedTest

@@ -156,7 +156,7 @@ class LibraryTest {
     @AfterAll
     static void theMedianAnswerIsShort() throws IOException {
         if (WORDS.size() >= filesThatPass().count()) {
-            assertThat(WORDS.stream().sorted().toList().get(WORDS.size() / 2)).isLessThanOrEqualTo(38);
+            assertThat(WORDS.stream().sorted().toList().get(WORDS.size() / 2)).isLessThanOrEqualTo(35);
         }
     }
 

@@ -410,9 +410,8 @@ class OperationCausesTest {
         assertThat(median(manyKeys, "replication")).isCloseTo(100e6, within(1.0));
         assertThat(median(oneKey, "replication")).isGreaterThan(199e6);
         assertThat(oneKey.times().getFirst().largest().cause().reason())
-                .isEqualTo(
-                        "on round trips between nodes, including extra rounds for conflicting commands"
-                                + " (network.latency)");
+                .isEqualTo("on round trips between nodes, including extra rounds for conflicting commands"
+                        + " (network.latency)");
         assertThat(raft.times().getFirst().parts())
                 .extracting(part -> part.cause().reason())
                 .contains("on round trips between nodes (network.latency)");

@@ -88,8 +88,8 @@ class ScalingCausesTest {
 
         assertThat(Answer.of(run).orElseThrow()).contains(words);
         assertThat(Answer.to(run, Optional.empty()).rest())
-                .anyMatch(sentence ->
-                        sentence.startsWith("While there were too few replicas, requests") && sentence.contains("timed out"));
+                .anyMatch(sentence -> sentence.startsWith("When there were too few replicas, requests")
+                        && sentence.contains("timed out"));
         assertThat(Answer.of(RunFolder.open(folder.resolve("run")).read())).isEqualTo(Answer.of(run));
     }
 

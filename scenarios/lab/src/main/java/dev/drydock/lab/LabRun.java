@@ -1,6 +1,5 @@
 package dev.drydock.lab;
 
-import dev.drydock.report.wording.LineBreaks;
 import dev.drydock.lab.containers.Containers;
 import dev.drydock.lab.controls.Controls;
 import dev.drydock.lab.json.JsonObject;
@@ -18,6 +17,7 @@ import dev.drydock.report.lead.MainPicture;
 import dev.drydock.report.page.ChartLibrary;
 import dev.drydock.report.text.JsonMap;
 import dev.drydock.report.text.JsonText;
+import dev.drydock.report.wording.LineBreaks;
 import dev.drydock.scenario.cure.CureBudget;
 import dev.drydock.scenario.cure.CureSearch;
 import dev.drydock.scenario.run.ScenarioRun;
@@ -110,7 +110,9 @@ final class LabRun {
         List<VariantRecord> unjudged = record.variants().stream()
                 .map(VariantRecord::withoutExpectations)
                 .toList();
-        return Answer.of(judged ? record : record.withVariants(unjudged)).map(LineBreaks::unbroken).orElse("");
+        return Answer.of(judged ? record : record.withVariants(unjudged))
+                .map(LineBreaks::unbroken)
+                .orElse("");
     }
 
     /** Returns the report of a run that has ended with at least one trial. */

@@ -1,11 +1,11 @@
 package dev.drydock.record;
 
-import java.util.function.Function;
 import dev.drydock.record.cause.CauseTrait;
 import dev.drydock.record.cause.Term;
 import dev.drydock.record.cause.TermText;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 
 /**
  * Why requests were lost or repeated, or one thing on which they spent their time.

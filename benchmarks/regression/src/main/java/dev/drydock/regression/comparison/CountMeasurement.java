@@ -26,8 +26,7 @@ final class CountMeasurement implements Measurement {
      * @param race with one side, the new build
      * @param saved the result whose new build is now the old one
      */
-    CountMeasurement(
-            Race race, Benchmark benchmark, int number, ComparedBenchmark saved, ComparisonProgress progress) {
+    CountMeasurement(Race race, Benchmark benchmark, int number, ComparedBenchmark saved, ComparisonProgress progress) {
         this.race = race;
         this.benchmark = benchmark;
         this.number = number;

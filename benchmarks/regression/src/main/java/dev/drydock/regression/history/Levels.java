@@ -89,7 +89,8 @@ final class Levels {
         for (int next = 1; next < values.length; next++) {
             if (!scale.get(next).doubtful) {
                 for (int i = last + 1; i < next && next - last <= Steps.SHORTEST; i++) {
-                    values[i] = Samples.of(values[last], values[i], values[next]).quantile(0.5);
+                    values[i] =
+                            Samples.of(values[last], values[i], values[next]).quantile(0.5);
                 }
                 last = next;
             }

@@ -1,6 +1,5 @@
 package dev.drydock.regression.history;
 
-import java.util.regex.Pattern;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.files.FullDisk;
 import dev.drydock.record.files.Gzip;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * File with one line of JSON for each result. Several processes may add to it at the same time. A line truncated by a
@@ -247,7 +247,10 @@ public final class ResultFile {
             throw new InputException(path + " is JMH's own report, which contains no comparisons: use a file"
                     + " written by 'drydock bench --against BASELINE --save FILE'");
         }
-        if (!beginning.isEmpty() && !(beginning.startsWith("{") && beginning.contains("\"benchmark\"") && !COUNTS.matcher(beginning).find())) {
+        if (!beginning.isEmpty()
+                && !(beginning.startsWith("{")
+                        && beginning.contains("\"benchmark\"")
+                        && !COUNTS.matcher(beginning).find())) {
             throw new InputException(path + " is not a results file: it must contain one line of JSON for each"
                     + " result, as written by 'drydock bench --against BASELINE --save FILE'");
         }

@@ -86,6 +86,7 @@ class BuildComparisonTest {
         assertThat(outcomes).singleElement().isInstanceOf(Compared.class);
         return (Compared) outcomes.getFirst();
     }
+
     private String savedAt = "";
 
     @Test

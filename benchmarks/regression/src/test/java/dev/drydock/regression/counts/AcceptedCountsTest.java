@@ -1,11 +1,11 @@
 package dev.drydock.regression.counts;
 
-import dev.drydock.regression.history.ResultFile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drydock.protocol.InputException;
 import dev.drydock.regression.Benchmark;
+import dev.drydock.regression.history.ResultFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

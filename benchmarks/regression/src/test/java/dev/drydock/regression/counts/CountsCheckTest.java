@@ -49,8 +49,8 @@ class CountsCheckTest {
 
     @Test
     void acceptingGuardsAsMuchAsANewFile() {
-        Counts today = new Counts(
-                new TreeMap<>(Map.of("bytes", 0.0, "events", 7.0)), new TreeSet<>(), OptionalDouble.of(0));
+        Counts today =
+                new Counts(new TreeMap<>(Map.of("bytes", 0.0, "events", 7.0)), new TreeSet<>(), OptionalDouble.of(0));
         Counts bursts = new Counts(today.exact(), today.varying(), OptionalDouble.of(900));
         Counts varied = new Counts(new TreeMap<>(Map.of("bytes", 0.0)), new TreeSet<>(List.of("events")));
         for (Counts before : List.of(today, bursts, varied, today.withoutBytes())) {

@@ -103,10 +103,12 @@ class GeneratedHistoryTest {
     private Curve assertTrueSteps(String relation) throws IOException {
         Curve curve = curve();
         assertThat(curve.steps().stream().map(step -> curve.since(step).build()).toList())
-                .as(() -> relation + ", " + shape + ", unsettled: " + curve.unsettled() + "\n" + String.join("\n", lines))
+                .as(() ->
+                        relation + ", " + shape + ", unsettled: " + curve.unsettled() + "\n" + String.join("\n", lines))
                 .isEqualTo(planted);
-        curve.steps().forEach(step -> assertThat(1 + step.change())
-                .isCloseTo(truth.get(step.at() + 1) / truth.get(step.at()), withinPercentage(3)));
+        curve.steps()
+                .forEach(step -> assertThat(1 + step.change())
+                        .isCloseTo(truth.get(step.at() + 1) / truth.get(step.at()), withinPercentage(3)));
         return curve;
     }
 

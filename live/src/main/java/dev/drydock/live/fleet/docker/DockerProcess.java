@@ -124,9 +124,7 @@ final class DockerProcess implements FleetProcess {
 
     @Override
     public void limitProcessors(double processors) {
-        command(
-                "limit the CPUs of",
-                () -> limited(processors, PERIOD_MICROS).exec());
+        command("limit the CPUs of", () -> limited(processors, PERIOD_MICROS).exec());
     }
 
     @Override

@@ -113,8 +113,11 @@ final class BenchText {
         }
         if (result.time().isEmpty()) {
             return "time not checked"
-                    + (result.counts().isEmpty() || !compared.changed().isEmpty() || !compared.reasons().isEmpty()
-                            ? "" : "; identical counts");
+                    + (result.counts().isEmpty()
+                                    || !compared.changed().isEmpty()
+                                    || !compared.reasons().isEmpty()
+                            ? ""
+                            : "; identical counts");
         }
         return decidingPart(result)
                 .map(name -> part(compared, name))
@@ -173,9 +176,8 @@ final class BenchText {
         // An unclear answer next to a clear one would only confuse.
         result.otherClock()
                 .filter(other -> other.verdict() == BuildVerdict.SLOWER || other.verdict() == BuildVerdict.FASTER)
-                .ifPresent(
-                        other -> remarks.add((other.clock().equals("wall") ? "by wall time: " : "by CPU time: ")
-                                + BenchWords.change(other, compared.pairSeconds())));
+                .ifPresent(other -> remarks.add((other.clock().equals("wall") ? "by wall time: " : "by CPU time: ")
+                        + BenchWords.change(other, compared.pairSeconds())));
         if (compared.changed().get(AllocatedBytes.NAME) != null) {
             remarks.add(BenchWords.bytes(compared.changed().get(AllocatedBytes.NAME)));
         }

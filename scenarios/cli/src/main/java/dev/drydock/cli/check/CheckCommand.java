@@ -90,11 +90,10 @@ public final class CheckCommand implements Callable<Integer>, StopsImmediately {
             names = "--model",
             completionCandidates = Names.Models.class,
             paramLabel = "MODEL",
-            description =
-                    "Type of object: register, cas-register, kv (one register per key), multi-register, mutex,"
-                            + " queue, set, counter, string (get, put and append), or a model from a plug-in."
-                            + " Default: string if there is an append; kv if the operations have keys (:key, or"
-                            + " :value [key value]); otherwise cas-register.")
+            description = "Type of object: register, cas-register, kv (one register per key), multi-register, mutex,"
+                    + " queue, set, counter, string (get, put and append), or a model from a plug-in."
+                    + " Default: string if there is an append; kv if the operations have keys (:key, or"
+                    + " :value [key value]); otherwise cas-register.")
     private String model;
 
     @Option(
@@ -109,7 +108,10 @@ public final class CheckCommand implements Callable<Integer>, StopsImmediately {
                     + " strict-serializable.")
     private IsolationLevel consistency;
 
-    @Option(names = "--plugin", paramLabel = "JAR", description = "Load additional models from this jar; may be repeated.")
+    @Option(
+            names = "--plugin",
+            paramLabel = "JAR",
+            description = "Load additional models from this jar; may be repeated.")
     private List<Path> plugins = new ArrayList<>();
 
     @Option(
@@ -141,9 +143,8 @@ public final class CheckCommand implements Callable<Integer>, StopsImmediately {
     @Option(
             names = "--initial",
             paramLabel = "VALUE",
-            description =
-                    "Value of an object before its first write. Default: nil (no value); sets start empty and"
-                            + " counters start at 0.")
+            description = "Value of an object before its first write. Default: nil (no value); sets start empty and"
+                    + " counters start at 0.")
     private String initial;
 
     @Option(

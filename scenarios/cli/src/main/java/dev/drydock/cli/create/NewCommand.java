@@ -86,8 +86,8 @@ public final class NewCommand implements Callable<Integer> {
         }
         Path folder = out == null ? Path.of(name) : out;
         lab.write(folder);
-        text.print(
-                Console.wrapped("Created the lab in " + folder + ". See README.md for the assignment. To check your score:", ""));
+        text.print(Console.wrapped(
+                "Created the lab in " + folder + ". See README.md for the assignment. To check your score:", ""));
         boolean ofPrograms =
                 !Points.read(folder.resolve(Points.FILE)).programs().isEmpty();
         String grade = "drydock grade" + (ofPrograms ? " " + ProgramProvider.CONSENT : "");

@@ -14,7 +14,10 @@ final class BoundOptions {
     @Option(names = "--members", paramLabel = "N", description = "Number of nodes in the group, up to 9.")
     private String members;
 
-    @Option(names = "--writes", paramLabel = "N", description = "Maximum number of writes. They are named w1, w2 and so on, and can go to any node.")
+    @Option(
+            names = "--writes",
+            paramLabel = "N",
+            description = "Maximum number of writes. They are named w1, w2 and so on, and can go to any node.")
     private String writes;
 
     @Option(names = "--reads", paramLabel = "N", description = "Maximum number of reads.")
@@ -35,7 +38,10 @@ final class BoundOptions {
     @Option(names = "--keys", paramLabel = "N", description = "Number of keys that requests choose from, up to 3.")
     private String keys;
 
-    @Option(names = "--timeouts", paramLabel = "N", description = "Maximum number of timeouts, including heartbeats, or 'any'.")
+    @Option(
+            names = "--timeouts",
+            paramLabel = "N",
+            description = "Maximum number of timeouts, including heartbeats, or 'any'.")
     private String timeouts;
 
     @Option(
@@ -44,7 +50,10 @@ final class BoundOptions {
             description = "Maximum term or ballot round, or 'any'.")
     private String terms;
 
-    @Option(names = "--crashes", paramLabel = "N", description = "Maximum number of crashes, or 'any'. Crashed nodes restart.")
+    @Option(
+            names = "--crashes",
+            paramLabel = "N",
+            description = "Maximum number of crashes, or 'any'. Crashed nodes restart.")
     private String crashes;
 
     @Option(
@@ -53,7 +62,10 @@ final class BoundOptions {
             description = "Make each disk write a separate step, so a node can crash before it completes.")
     private Boolean slowDisks;
 
-    @Option(names = "--corruptions", paramLabel = "N", description = "Maximum number of crashes that truncate a node's journal.")
+    @Option(
+            names = "--corruptions",
+            paramLabel = "N",
+            description = "Maximum number of crashes that truncate a node's journal.")
     private String corruptions;
 
     @Option(names = "--duplicates", paramLabel = "N", description = "Maximum number of duplicated messages, or 'any'.")
@@ -62,17 +74,22 @@ final class BoundOptions {
     @Option(names = "--retries", paramLabel = "N", description = "Maximum number of client retries, or 'any'.")
     private String retries;
 
-    @Option(names = "--changes", paramLabel = "N", description = "Maximum number of membership changes and leadership transfers.")
+    @Option(
+            names = "--changes",
+            paramLabel = "N",
+            description = "Maximum number of membership changes and leadership transfers.")
     private String changes;
 
-    @Option(names = "--spares", paramLabel = "N", description = "Number of spare nodes that can join the group, up to 3.")
+    @Option(
+            names = "--spares",
+            paramLabel = "N",
+            description = "Number of spare nodes that can join the group, up to 3.")
     private String spares;
 
     @Option(
             names = "--ordered",
             negatable = true,
-            description =
-                    "Deliver messages between each pair of nodes in order. The default depends on the protocol.")
+            description = "Deliver messages between each pair of nodes in order. The default depends on the protocol.")
     private Boolean ordered;
 
     @Option(
@@ -95,7 +112,8 @@ final class BoundOptions {
     @Option(
             names = "--prune",
             negatable = true,
-            description = "Discard messages that can no longer have any effect. Default: on, except for two-phase-commit.")
+            description =
+                    "Discard messages that can no longer have any effect. Default: on, except for two-phase-commit.")
     private Boolean prune;
 
     @Option(

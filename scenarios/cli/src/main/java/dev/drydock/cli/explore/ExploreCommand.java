@@ -130,9 +130,8 @@ public final class ExploreCommand implements Callable<Integer> {
     @Option(
             names = "--widen",
             negatable = true,
-            description =
-                    "Keep the given bounds fixed and widen the others until time runs out. Default: on unless a"
-                            + " bound is given.")
+            description = "Keep the given bounds fixed and widen the others until time runs out. Default: on unless a"
+                    + " bound is given.")
     private Boolean widen;
 
     @Option(
@@ -144,14 +143,13 @@ public final class ExploreCommand implements Callable<Integer> {
     @Option(
             names = "--random",
             description = "Try random schedules of any length instead of searching exhaustively. All fault types are"
-                    + " enabled unless you set their bound to 0.")
+                    + " enabled unless you set their limits to 0.")
     private boolean random;
 
     @Option(
             names = "--stress",
-            description =
-                    "Try only stress schedules, which are long random schedules with several clients sending"
-                            + " requests during the faults. Accepts the same options as --random.")
+            description = "Try only stress schedules, which are long random schedules with several clients sending"
+                    + " requests during the faults. Accepts the same options as --random.")
     private boolean stress;
 
     @Option(names = "--seed", paramLabel = "N", description = "Seed for random schedules. Default: 1.")
@@ -169,9 +167,8 @@ public final class ExploreCommand implements Callable<Integer> {
             names = "--time",
             paramLabel = "DURATION",
             converter = DurationConverter.class,
-            description =
-                    "Time limit, such as 30s or 1h. By default, a search with fixed bounds has no limit, and a"
-                            + " widening search takes about 30s (72s with more than three nodes).")
+            description = "Time limit, such as 30s or 1h. By default, a search with fixed bounds has no limit, and a"
+                    + " widening search takes about 30s (72s with more than three nodes).")
     private Duration time;
 
     @Option(
@@ -184,16 +181,14 @@ public final class ExploreCommand implements Callable<Integer> {
     @Option(
             names = "--jobs",
             paramLabel = "N",
-            description =
-                    "Number of threads; affects only the speed of the search. Default: one per CPU.")
+            description = "Number of threads; affects only the speed of the search. Default: one per CPU.")
     private int jobs = Runtime.getRuntime().availableProcessors();
 
     @Option(
             names = "--save",
             paramLabel = "FILE",
-            description =
-                    "Save a script that reproduces the violation, or reaches the first --goal, to this .txt file"
-                            + " (.yaml for a library or program).")
+            description = "Save a script that reproduces the violation, or reaches the first --goal, to this .txt file"
+                    + " (.yaml for a library or program).")
     private Path save;
 
     @Option(names = "--json", description = "Print the result as JSON.")

@@ -40,9 +40,8 @@ public final class ScenarioOptions {
     @Option(
             names = "--plugin",
             paramLabel = "JAR",
-            description =
-                    "Load protocols, policies and other providers from a jar, a Java file, or a folder of jars,"
-                            + " classes or sources; may be repeated.")
+            description = "Load protocols, policies and other providers from a jar, a Java file, or a folder of jars,"
+                    + " classes or sources; may be repeated.")
     private List<Path> plugins = new ArrayList<>();
 
     @Option(

@@ -117,7 +117,9 @@ public final class GradeCommand implements Callable<Integer> {
                     + " or 'graded' with --each.")
     private Path out;
 
-    @Option(names = ProgramProvider.CONSENT, description = "Allow students' programs to be built and run with your user's permissions.")
+    @Option(
+            names = ProgramProvider.CONSENT,
+            description = "Allow students' programs to be built and run with your user's permissions.")
     private boolean allowsPrograms;
 
     @Option(names = "--json", description = "Print the scores as JSON.")
@@ -243,8 +245,7 @@ public final class GradeCommand implements Callable<Integer> {
                                     + "; for the zip of a class, add --each"
                             : "there is no folder " + (each ? "or zip " : "") + folder);
         } else if (each && pointsFile == null) {
-            throw new InputException(
-                    "--each needs --points with your own rubric, because a student can change a copy");
+            throw new InputException("--each needs --points with your own rubric, because a student can change a copy");
         } else if (each && gradescope != null) {
             throw new InputException("--gradescope writes the points of one student; with --each, use --csv");
         } else if (gradescope != null && !gradescope.toString().endsWith(".json")) {

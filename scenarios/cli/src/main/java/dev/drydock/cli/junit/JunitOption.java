@@ -29,10 +29,7 @@ public final class JunitOption {
 
     private final Instant started = Instant.now();
 
-    @Option(
-            names = NAME,
-            paramLabel = "FILE",
-            description = "Also write the results as JUnit XML for CI systems.")
+    @Option(names = NAME, paramLabel = "FILE", description = "Also write the results as JUnit XML for CI systems.")
     private Path file;
 
     @Spec(Spec.Target.MIXEE)

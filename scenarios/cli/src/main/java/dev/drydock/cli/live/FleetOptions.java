@@ -50,7 +50,8 @@ final class FleetOptions {
     @Option(
             names = "--memory",
             paramLabel = "MIB",
-            description = "Memory limit per container in MiB; overrides the scenario setting. Half goes to the Java heap.")
+            description =
+                    "Memory limit per container in MiB; overrides the scenario setting. Half goes to the Java heap.")
     private Integer memoryMebibytes;
 
     boolean isDocker() {

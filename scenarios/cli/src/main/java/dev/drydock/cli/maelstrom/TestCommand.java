@@ -62,7 +62,10 @@ final class TestCommand implements Callable<Integer>, OwnStatuses {
             description = "Output folder; the scenario file is written next to it. Default: a folder under runs/.")
     private Path out;
 
-    @Option(names = "--jobs", paramLabel = "N", description = "Number of trials to run in parallel. Default: one per CPU.")
+    @Option(
+            names = "--jobs",
+            paramLabel = "N",
+            description = "Number of trials to run in parallel. Default: one per CPU.")
     private Integer jobs;
 
     @Option(names = "--no-report", description = "Do not generate report.html or figures.")
@@ -71,8 +74,7 @@ final class TestCommand implements Callable<Integer>, OwnStatuses {
     @Option(
             names = "--story-time",
             paramLabel = "TIME",
-            description =
-                    "Time limit for reducing a failure to a counterexample; 0s skips this step. Default: 30s.")
+            description = "Time limit for reducing a failure to a counterexample; 0s skips this step. Default: 30s.")
     private String storyTime = "30s";
 
     @Spec

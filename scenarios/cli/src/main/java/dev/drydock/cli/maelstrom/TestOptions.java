@@ -61,10 +61,15 @@ final class TestOptions {
             description = "Executable to run for each node (required). It runs with your user's permissions.")
     Path bin;
 
-    @Parameters(paramLabel = "ARGUMENT", description = "Arguments for the program. Put -- before them if any start with a dash.")
+    @Parameters(
+            paramLabel = "ARGUMENT",
+            description = "Arguments for the program. Put -- before them if any start with a dash.")
     List<String> arguments = new ArrayList<>();
 
-    @Option(names = "--node-count", paramLabel = "N", description = "Number of nodes, numbered from n0. Default: five nodes, n1 to n5.")
+    @Option(
+            names = "--node-count",
+            paramLabel = "N",
+            description = "Number of nodes, numbered from n0. Default: five nodes, n1 to n5.")
     Integer nodeCount;
 
     @Option(
@@ -74,7 +79,10 @@ final class TestOptions {
             description = "Node names, such as n1,n2,n3.")
     private List<String> nodes = new ArrayList<>();
 
-    @Option(names = "--time-limit", paramLabel = "SECONDS", description = "How long to apply load, in simulated seconds. Default: 60.")
+    @Option(
+            names = "--time-limit",
+            paramLabel = "SECONDS",
+            description = "How long to apply load, in simulated seconds. Default: 60.")
     double timeLimit = 60;
 
     @Option(names = "--rate", paramLabel = "N", description = "Requests per second across all clients. Default: 5.")
@@ -112,7 +120,8 @@ final class TestOptions {
     @Option(
             names = "--topology",
             paramLabel = "NAME",
-            description = "Topology for the broadcast workload: grid, line, total, tree2, tree3 or tree4. Default: grid.")
+            description =
+                    "Topology for the broadcast workload: grid, line, total, tree2, tree3 or tree4. Default: grid.")
     Topology topology = Topology.GRID;
 
     @Option(
@@ -157,9 +166,7 @@ final class TestOptions {
     @Option(names = "--seed", paramLabel = "N", description = "Random seed; reuse it to reproduce a test. Default: 1.")
     long seed = 1;
 
-    @Option(
-            names = "--run-once",
-            description = "Skip the determinism check, which runs trial 1 a second time.")
+    @Option(names = "--run-once", description = "Skip the determinism check, which runs trial 1 a second time.")
     boolean once;
 
     @Option(

@@ -58,18 +58,16 @@ public final class LintCommand implements Callable<Integer> {
     @Option(
             names = "--machines",
             paramLabel = "COUNT,CPU,MEMORY[,ZONES]",
-            description =
-                    "Machines to run on, as count, cores and memory (3,4,8GiB) or with named properties, such as"
-                            + " 3,cpu=4,labels={disktype=ssd}. Default: the Nodes in the manifests.")
+            description = "Machines to run on, as count, cores and memory (3,4,8GiB) or with named properties, such as"
+                    + " 3,cpu=4,labels={disktype=ssd}. Default: the Nodes in the manifests.")
     private String machines = "";
 
     @Option(
             names = "--target",
             paramLabel = "TARGET",
-            description =
-                    "Tool to check compatibility with: compose for 'docker compose up', swarm for 'docker stack"
-                            + " deploy', kubernetes for 'kubectl apply'. Anything the tool is known to reject is"
-                            + " reported as an error. For Kubernetes, add --live for a more thorough check.")
+            description = "Tool to check compatibility with: compose for 'docker compose up', swarm for 'docker stack"
+                    + " deploy', kubernetes for 'kubectl apply'. Anything the tool is known to reject is"
+                    + " reported as an error. For Kubernetes, add --live for a more thorough check.")
     private Target target;
 
     @Mixin
@@ -77,9 +75,8 @@ public final class LintCommand implements Callable<Integer> {
 
     @Option(
             names = "--live",
-            description =
-                    "Also apply the manifests to a private Kubernetes API server, which validates all built-in"
-                            + " resource kinds. Requires kube-apiserver, kubectl and etcd.")
+            description = "Also apply the manifests to a private Kubernetes API server, which validates all built-in"
+                    + " resource kinds. Requires kube-apiserver, kubectl and etcd.")
     private boolean live;
 
     @Option(names = "--rules", description = "List all rules with their suggested fixes and sources.")

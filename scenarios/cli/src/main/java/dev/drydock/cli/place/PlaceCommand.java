@@ -106,7 +106,8 @@ public final class PlaceCommand implements Callable<Integer>, StopsImmediately {
 
     @Option(
             names = "--explain",
-            description = "Print a table for each decision, showing why machines were rejected and how the rest scored.")
+            description =
+                    "Print a table for each decision, showing why machines were rejected and how the rest scored.")
     private boolean explain;
 
     @Option(

@@ -83,11 +83,13 @@ public final class PlayCommand implements Callable<Integer> {
     @Parameters(
             index = "1..*",
             paramLabel = "SCRIPTS",
-            description =
-                    "Student submissions or additional regression scripts for --check, as files or folders.")
+            description = "Student submissions or additional regression scripts for --check, as files or folders.")
     private List<Path> submissions = new ArrayList<>();
 
-    @Option(names = "--chapter", paramLabel = "N", description = "Open this chapter of a story. Default: all chapters in order.")
+    @Option(
+            names = "--chapter",
+            paramLabel = "N",
+            description = "Open this chapter of a story. Default: all chapters in order.")
     private Integer chapter;
 
     @Option(names = "--step", paramLabel = "N", description = "Open at this step.")
@@ -131,9 +133,8 @@ public final class PlayCommand implements Callable<Integer> {
     @Option(
             names = "--script",
             paramLabel = "COMMANDS",
-            description =
-                    "Start by running these commands, separated by semicolons, such as 'protocol raft; group 3;"
-                            + " start'.")
+            description = "Start by running these commands, separated by semicolons, such as 'protocol raft; group 3;"
+                    + " start'.")
     private String script;
 
     @Mixin

@@ -107,7 +107,8 @@ public final class RolloutCommand implements Callable<Integer> {
     @Option(
             names = "--from",
             paramLabel = "FILE",
-            description = "File that is currently deployed; may be repeated. The FILE arguments are then the new version.")
+            description =
+                    "File that is currently deployed; may be repeated. The FILE arguments are then the new version.")
     private List<Path> from = new ArrayList<>();
 
     @Option(
@@ -119,26 +120,25 @@ public final class RolloutCommand implements Callable<Integer> {
     @Option(
             names = "--now",
             paramLabel = "KEY: VALUE",
-            description = "Set a property of the running version, using any key from nodes.containers; may be repeated.")
+            description =
+                    "Set a property of the running version, using any key from nodes.containers; may be repeated.")
     private List<String> now = new ArrayList<>();
 
     @Option(
             names = "--orchestrator",
             completionCandidates = Names.Orchestrators.class,
             paramLabel = "LIST",
-            description =
-                    "Orchestrators to compare. The default is kubernetes for manifests, and kubernetes, swarm and"
-                            + " compose for Compose files (only swarm with --live). When comparing old and new"
-                            + " files, all orchestrators that accept them are used.")
+            description = "Orchestrators to compare. The default is kubernetes for manifests, and kubernetes, swarm and"
+                    + " compose for Compose files (only swarm with --live). When comparing old and new"
+                    + " files, all orchestrators that accept them are used.")
     private String orchestrators;
 
     @Option(
             names = "--live",
-            description =
-                    "Also apply the change to a real system and compare the results. Kubernetes manifests are"
-                            + " applied to a private control plane with simulated pods. For Compose files, only"
-                            + " the updated workload runs on the local Docker engine, with a Drydock test process"
-                            + " in place of its image.")
+            description = "Also apply the change to a real system and compare the results. Kubernetes manifests are"
+                    + " applied to a private control plane with simulated pods. For Compose files, only"
+                    + " the updated workload runs on the local Docker engine, with a Drydock test process"
+                    + " in place of its image.")
     private boolean live;
 
     @Option(

@@ -78,9 +78,8 @@ public final class CompareCommand implements Callable<Integer> {
             names = "--margin",
             paramLabel = "SHARE",
             converter = Margin.class,
-            description =
-                    "When comparing two runs, ignore differences within this percentage of the first run's mean."
-                            + " Default: 5%%.")
+            description = "When comparing two runs, ignore differences within this percentage of the first run's mean."
+                    + " Default: 5%%.")
     private Double margin;
 
     @Option(

@@ -23,7 +23,9 @@ public final class CureOptions {
     @Option(names = "--cure", description = "If the run fails, search longer for changes that make it pass.")
     private boolean thorough;
 
-    @Option(names = "--no-cure", description = "Do not search for changes that make a failed run pass. By default, a quick search is run.")
+    @Option(
+            names = "--no-cure",
+            description = "Do not search for changes that make a failed run pass. By default, a quick search is run.")
     private boolean never;
 
     /** Refuses {@code --cure} beside an option that rules out a search. */

@@ -76,13 +76,13 @@ public final class ReplayCommand implements Callable<Integer> {
                             + " run, or 1.")
     private Integer shard;
 
-    @Option(names = "--seed", paramLabel = "N", description = "Random seed when replaying a scenario; overrides the scenario's seed.")
+    @Option(
+            names = "--seed",
+            paramLabel = "N",
+            description = "Random seed when replaying a scenario; overrides the scenario's seed.")
     private Long seed;
 
-    @Option(
-            names = "--out",
-            paramLabel = "DIR",
-            description = "Where to write trace.jsonl. Default: the run folder.")
+    @Option(names = "--out", paramLabel = "DIR", description = "Where to write trace.jsonl. Default: the run folder.")
     private Path out;
 
     @Option(

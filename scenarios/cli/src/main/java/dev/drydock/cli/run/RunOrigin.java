@@ -85,7 +85,8 @@ final class RunOrigin {
         for (Entry file : inputs.keepIn(files)) {
             results.warn(file.name()
                     + " was not copied (only its hash was saved), so keep it to repeat this run. Drydock only copies"
-                            + " a file of at most " + (RunInputs.LARGEST_KEPT >> 20) + " MiB that does not change during the run.");
+                    + " a file of at most " + (RunInputs.LARGEST_KEPT >> 20)
+                    + " MiB that does not change during the run.");
         }
         repetition = original.map(stored -> Repetition.of(stored, record, files));
         RunFolder home = place.home();

@@ -252,8 +252,7 @@ final class RunStore implements AutoCloseable {
         if (!keepsTrials) {
             return "the same command starts over";
         }
-        return "the finished trials are saved, and the same command" + options.store.toResume()
-                + " resumes the run";
+        return "the finished trials are saved, and the same command" + options.store.toResume() + " resumes the run";
     }
 
     /** Returns true if a later command can go on from the trials that have finished. */
@@ -299,9 +298,8 @@ final class RunStore implements AutoCloseable {
     void dropUnfinished() {
         if (last.dropUnfinished(file -> watched.stream().noneMatch(trials -> trials.isForeign(file)))
                 && watched.isEmpty()) {
-            results.note(
-                    home.folder().file(TrialFiles.UNFINISHED)
-                            + " contains extra trials that a later run can reuse. Delete it if you do not need them.");
+            results.note(home.folder().file(TrialFiles.UNFINISHED)
+                    + " contains extra trials that a later run can reuse. Delete it if you do not need them.");
         }
     }
 

@@ -21,15 +21,13 @@ final class StoreOptions {
     @Option(
             names = "--shard",
             paramLabel = "I/N",
-            description =
-                    "Run and store only shard I of N, for use in batch jobs; 0/N is the same as N/N.")
+            description = "Run and store only shard I of N, for use in batch jobs; 0/N is the same as N/N.")
     private String shard;
 
     @Option(
             names = "--merge",
             paramLabel = "DIR",
-            description =
-                    "Merge the shards in this folder or file and write the combined results; may be repeated.")
+            description = "Merge the shards in this folder or file and write the combined results; may be repeated.")
     List<Path> merge = new ArrayList<>();
 
     /** Returns the part to simulate; empty for the whole run. */

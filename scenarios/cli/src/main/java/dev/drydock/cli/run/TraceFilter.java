@@ -23,7 +23,10 @@ final class TraceFilter implements Predicate<TraceEvent> {
     @Option(names = "--until", paramLabel = "TIME", description = "Stop at this time.", converter = Time.class)
     private Long untilNanos;
 
-    @Option(names = "--node", paramLabel = "NAME", description = "Show only events for this node or client; may be repeated.")
+    @Option(
+            names = "--node",
+            paramLabel = "NAME",
+            description = "Show only events for this node or client; may be repeated.")
     private List<String> nodes = new ArrayList<>();
 
     @Option(names = "--all", description = "Print all events.")

@@ -9,7 +9,10 @@ import picocli.CommandLine.ScopeType;
 public final class FullOption {
     private static final String NAME = "--full";
 
-    @Option(names = NAME, scope = ScopeType.INHERIT, description = "Show the full output, even if it does not fit on one screen.")
+    @Option(
+            names = NAME,
+            scope = ScopeType.INHERIT,
+            description = "Show the full output, even if it does not fit on one screen.")
     boolean full;
 
     public static boolean isGiven(CommandLine command) {

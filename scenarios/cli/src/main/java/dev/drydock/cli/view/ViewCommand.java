@@ -50,9 +50,8 @@ public final class ViewCommand implements Callable<Integer> {
             paramLabel = "SCENARIO|RUN|STORY|PROTOCOL",
             arity = "0..1",
             completionCandidates = Names.Scenarios.class,
-            description =
-                    "What to open (optional): a scenario file, a story file, a run folder, or the name of a"
-                            + " ready-made scenario, story or protocol.")
+            description = "What to open (optional): a scenario file, a story file, a run folder, or the name of a"
+                    + " ready-made scenario, story or protocol.")
     private String source;
 
     @Option(
@@ -62,7 +61,10 @@ public final class ViewCommand implements Callable<Integer> {
                     + " you can open any trial.")
     private Integer trial;
 
-    @Option(names = "--variant", paramLabel = "N", description = "Variant number, if the scenario has a sweep. Default: 1.")
+    @Option(
+            names = "--variant",
+            paramLabel = "N",
+            description = "Variant number, if the scenario has a sweep. Default: 1.")
     private Integer variant;
 
     @Option(

@@ -112,9 +112,7 @@ final class ChecksTest {
                 .rows()
                 .getLast();
         assertThat(row.get(1)).isEqualTo("unfinished");
-        assertThat(row.get(8))
-                .startsWith("1.2: The rubric does not fit")
-                .contains("no invariant 'Absent'");
+        assertThat(row.get(8)).startsWith("1.2: The rubric does not fit").contains("no invariant 'Absent'");
     }
 
     @Test

@@ -38,9 +38,8 @@ class AnswerSentencesTest {
     @Test
     void anUpdateThatSucceeds() throws IOException {
         assertThat(rollout(0, cores(2, "1"), "kubernetes"))
-                .containsPattern(
-                        "^Update of web The update of web takes [0-9.]+ s, and at least 50 % of its replicas"
-                                + " stay available");
+                .containsPattern("^Update of web The update of web takes [0-9.]+ s, and at least 50 % of its replicas"
+                        + " stay available");
     }
 
     @Test

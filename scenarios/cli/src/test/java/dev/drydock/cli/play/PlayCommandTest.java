@@ -88,7 +88,11 @@ class PlayCommandTest {
 
         assertThat(run.status()).isEqualTo(1);
         assertThat(run.out().replace('\n', ' '))
-                .contains("In trial 1, n1", "before the failure", "not evidence of a protocol bug", "A disk in it loses writes");
+                .contains(
+                        "In trial 1, n1",
+                        "before the violation",
+                        "not evidence of a protocol bug",
+                        "A disk in it loses writes");
         assertThat(story).content().contains(step);
         assertThat(play("", story).err()).isEmpty();
         assertThat(play("", file, "--at", "2900ms").out()).contains("n3");

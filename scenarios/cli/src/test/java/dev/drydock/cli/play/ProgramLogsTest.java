@@ -74,9 +74,7 @@ class ProgramLogsTest {
         assertThat(lines.get(0)).isEqualTo("# Log of n0 in trial 1, with simulated time");
         assertThat(lines.get(1)).matches(" +[0-9.]+ s  I am n0 \\\\u001b\\[2J");
         assertThat(lines.get(2)).endsWith(" s  echoing");
-        assertThat(first.err())
-                .contains("n0  I am n0", "Node logs:")
-                .doesNotContain("\u001b");
+        assertThat(first.err()).contains("n0  I am n0", "Node logs:").doesNotContain("\u001b");
 
         Path own = Files.writeString(out.resolve("node-logs/trial-1/n7.log"), "mine");
         assertThat(run("echo").err()).doesNotContain("I am n0");

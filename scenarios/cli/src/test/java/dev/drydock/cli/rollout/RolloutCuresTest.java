@@ -127,7 +127,8 @@ class RolloutCuresTest {
     @Test
     void nothingHidesAVersionThatCrashes() throws IOException {
         assertThat(text(rollout(STACK, "--update=api", "--with=exits: { after: 1s }", "--for=4m")))
-                .contains("No cure was found", "Tried: `healthcheck.start_period`, `update_config.order`, more machines")
+                .contains(
+                        "No cure was found", "Tried: `healthcheck.start_period`, `update_config.order`, more machines")
                 .doesNotContain("--set");
     }
 

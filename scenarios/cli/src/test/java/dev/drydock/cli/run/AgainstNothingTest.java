@@ -124,9 +124,7 @@ class AgainstNothingTest {
                 plugin);
 
         assertThat(run.expectations()).hasSize(4).noneMatch(each -> each.startsWith("HELD"));
-        assertThat(run.answer())
-                .startsWith("Clients made no progress")
-                .contains("100 % of operations were abandoned");
+        assertThat(run.answer()).startsWith("Clients made no progress").contains("100 % of operations were abandoned");
     }
 
     @Test

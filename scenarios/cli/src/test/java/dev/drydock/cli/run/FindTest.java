@@ -120,7 +120,8 @@ class FindTest {
         assertThat(second.err()).contains(" 0 new and " + (table.lines().count() - 1) + " stored trials");
         assertThat(second.out()).isEqualTo(first.out());
         assertThat(again.status()).as(again.out()).isZero();
-        assertThat(again.out()).contains("With round-robin, `sojourn.p99 < 110ms` holds at `" + COUNT + "` = 3 and above", "jsq");
+        assertThat(again.out())
+                .contains("With round-robin, `sojourn.p99 < 110ms` holds at `" + COUNT + "` = 3 and above", "jsq");
         assertThat(folder.resolve("again/trials.csv")).hasContent(table);
         assertThat(out.resolve("unfinished")).doesNotExist();
 
@@ -182,7 +183,9 @@ class FindTest {
         assertThat(missing.answer())
                 .contains("could not be checked at any of the 3 values tried", "none of 5 trials had a value");
         assertThat(window.answer())
-                .contains("is not monotonic", "at `" + COUNT + "` = 3 and above (it fails at 2) and up to 5 (it fails at 6)");
+                .contains(
+                        "is not monotonic",
+                        "at `" + COUNT + "` = 3 and above (it fails at 2) and up to 5 (it fails at 6)");
         assertThat(List.of(always, missing, window)).allSatisfy(each -> {
             assertThat(each.status()).isOne();
             assertThat(each.json().path("asExpected").asBoolean()).isFalse();

@@ -180,7 +180,8 @@ class HeadlineTest {
                 "duration: 5s\nmeasure: { trials: 3 }\n"
                         + service("300/s", servers + "balancer: { policy: [random, round-robin] }"));
 
-        assertThat(swept.answer()).endsWith("s1 gets 50 % (150/s) and can serve 100/s. The system never reached a steady state.");
+        assertThat(swept.answer())
+                .endsWith("s1 gets 50 % (150/s) and can serve 100/s. The system never reached a steady state.");
         assertThat(swept.text()).contains("each 2 trials of 5 s to 10 s", " s ↑");
         assertThat(compared.answer()).contains("never reached a steady state").doesNotContain("lowest");
         assertThat(compared.text()).doesNotContain("p = ", "1 ★");
@@ -204,9 +205,8 @@ class HeadlineTest {
                         + "faults: [ { at: 3s, crash: leader } ]");
 
         assertThat(run.answer())
-                .matches(
-                        "The longest outage was \\d+ ms on average \\(95 % CI \\d+–\\d+ ms\\) and \\d+ ms at worst\\."
-                                + " Most of it .* Every history was linearizable.*");
+                .matches("The longest outage was \\d+ ms on average \\(95 % CI \\d+–\\d+ ms\\) and \\d+ ms at worst\\."
+                        + " Most of it .* Every history was linearizable.*");
         assertThat(run.cause().key()).isEqualTo("electionTimeout");
         assertThat(run.answer())
                 .contains(Math.round(run.measure("outage").path("max").doubleValue() / 1e6) + " ms at worst");
@@ -256,7 +256,8 @@ class HeadlineTest {
         assertThat(run.answer())
                 .startsWith("The p99 write latency was 20.0 ms with `latency: 5ms` and 200 ms with `latency: 50ms`.");
         assertThat(run.cause().key()).isEqualTo("network.latency");
-        assertThat(run.why()).contains("`maxPending` made no difference.", "Switching to `latency: 5ms` cut ", "to 10.0 ms.");
+        assertThat(run.why())
+                .contains("`maxPending` made no difference.", "Switching to `latency: 5ms` cut ", "to 10.0 ms.");
     }
 
     @Test
@@ -314,10 +315,7 @@ class HeadlineTest {
 
         assertThat(run.status()).isEqualTo(1);
         assertThat(run.answer())
-                .contains(
-                        "of operations were abandoned",
-                        "and one outlasted its trial",
-                        "Not checked: `progress`.");
+                .contains("of operations were abandoned", "and one outlasted its trial", "Not checked: `progress`.");
     }
 
     @Test
@@ -358,8 +356,8 @@ class HeadlineTest {
 
         assertThat(whole.json().path("failures"))
                 .singleElement()
-                .satisfies(failure ->
-                        assertThat(failure.path("sentence").asString()).startsWith("With `jsq` and `count: 4`, the goodput"));
+                .satisfies(failure -> assertThat(failure.path("sentence").asString())
+                        .startsWith("With `jsq` and `count: 4`, the goodput"));
         assertThat(part.status()).isZero();
         assertThat(part.json().at("/warnings/0").asString()).contains("not checked", "with jsq and count = 4");
         assertThat(part.run().scenario()).as("can be read again").doesNotContain("with jsq");
@@ -435,9 +433,7 @@ class HeadlineTest {
               api: { traffic: { arrivals: { poisson: 20/s } }, servers: { faults: [ { at: 0s, sinkhole: all } ] }, balancer: { policy: random } }
             """);
 
-        assertThat(run.answer())
-                .startsWith("100 % of requests failed")
-                .endsWith("In `api`, 100 % of requests failed.");
+        assertThat(run.answer()).startsWith("100 % of requests failed").endsWith("In `api`, 100 % of requests failed.");
     }
 
     @Test

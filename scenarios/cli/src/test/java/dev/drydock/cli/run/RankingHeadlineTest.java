@@ -56,8 +56,7 @@ class RankingHeadlineTest {
                                         + " [ { at: 0s, sinkhole: s1 } ] }"));
 
         assertThat(run.answer())
-                .matches(
-                        "`round-robin` and `weighted-round-robin` .*33.3 %.*"
+                .matches("`round-robin` and `weighted-round-robin` .*33.3 %.*"
                         + " `least-outstanding` lost 5\\d.\\d % of requests\\.[^%]*");
     }
 
@@ -153,8 +152,8 @@ class RankingHeadlineTest {
 
         assertThat(run.answer())
                 .startsWith("Best by p99 latency: `jsq` with `faults: none`; `round-robin` with `faults: sinkhole`."
- + " Variants that lose more requests are ranked last: with `faults: sinkhole`, `jsq` lost"
- + " 45.0 % and `round-robin` lost 25.0 %.");
+                        + " Variants that lose more requests are ranked last: with `faults: sinkhole`, `jsq` lost"
+                        + " 45.0 % and `round-robin` lost 25.0 %.");
     }
 
     @Test
@@ -212,7 +211,8 @@ class RankingHeadlineTest {
         Answered run = compare("duration: 4s\nmeasure: { trials: 3 }\nsweep: { services.api.servers.count: [2, 8] }\n"
                 + service("300/s", TWO_POLICIES));
 
-        assertThat(run.answer()).contains("no ranking with `count: 2`", "With `count: 2`, the system never reached a steady state");
+        assertThat(run.answer())
+                .contains("no ranking with `count: 2`", "With `count: 2`, the system never reached a steady state");
     }
 
     @Test

@@ -28,9 +28,8 @@ class ShortTrialsTest {
 
         assertThat(run.status()).isEqualTo(1);
         assertThat(run.answer())
-                .matches(
-                        ".*\\. The trials are too short for `latency.p99`, which is 1\\d\\d ms over all trials"
-                                + " together: run longer trials, not more\\.");
+                .matches(".*\\. The trials are too short for `latency.p99`, which is 1\\d\\d ms over all trials"
+                        + " together: run longer trials, not more\\.");
         assertThat(run.expectations())
                 .singleElement()
                 .asString()

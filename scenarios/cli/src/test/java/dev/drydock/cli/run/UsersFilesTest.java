@@ -167,8 +167,7 @@ class UsersFilesTest {
         drydock("run @service.yaml --out @out --no-report");
         watch();
 
-        assertThat(drydock("run @service.yaml --out @out --no-report").err())
-                .contains("Reusing all 2 trials");
+        assertThat(drydock("run @service.yaml --out @out --no-report").err()).contains("Reusing all 2 trials");
     }
 
     private void watch() throws IOException {

@@ -113,7 +113,8 @@ class RepetitionTest {
         Path run = lab.run("run", Even.class, "--trials", 1);
         Path jar = copyIn(run);
 
-        assertThat(flat(drydock("play", run).err())).contains("does not load code from a folder automatically", "--plugin " + jar);
+        assertThat(flat(drydock("play", run).err()))
+                .contains("does not load code from a folder automatically", "--plugin " + jar);
         Files.writeString(jar, "not the jar");
 
         Done again = repeat(run);

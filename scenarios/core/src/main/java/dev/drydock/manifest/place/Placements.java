@@ -1,7 +1,5 @@
 package dev.drydock.manifest.place;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
 import dev.drydock.manifest.Concern;
 import dev.drydock.manifest.LuckText;
 import dev.drydock.manifest.Omissions;
@@ -16,7 +14,9 @@ import dev.drydock.scenario.Protocols;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 

@@ -40,9 +40,8 @@ final class NodeKeys {
 
     /** Returns the form of {@code nodes}, with a key for the options of each protocol. */
     static RecordForm<Nodes> form(Protocols protocols) {
-        RecordForm.Builder<Nodes> form = RecordForm.<Nodes>of(
-                        "a map with group, compose, kubernetes or containers,"
-                                + " such as { group: { protocol: raft, count: 3 } }")
+        RecordForm.Builder<Nodes> form = RecordForm.<Nodes>of("a map with group, compose, kubernetes or containers,"
+                        + " such as { group: { protocol: raft, count: 3 } }")
                 .optional(
                         "group",
                         group(protocols),

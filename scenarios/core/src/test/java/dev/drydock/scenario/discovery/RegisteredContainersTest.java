@@ -274,7 +274,8 @@ class RegisteredContainersTest {
 
         assertThat(trial.measures()).containsEntry("discovery.expired", 1.0).containsKey(NEW_WAIT);
         assertThat(trial.censored()).doesNotContainKeys(NEW_WAIT, DEAD_LISTED);
-        assertThat(trial.causes()).anyMatch(each -> each.cause().reason().contains("ran out of memory, which stayed listed"));
+        assertThat(trial.causes())
+                .anyMatch(each -> each.cause().reason().contains("ran out of memory, which stayed listed"));
     }
 
     /** Swarm replaces each task that exits, and Consul's agents never hear that the old one is gone. */

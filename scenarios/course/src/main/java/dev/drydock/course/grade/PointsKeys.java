@@ -69,8 +69,7 @@ final class PointsKeys {
     static Points read(Path file, BiConsumer<Points, Places> review, Consumer<Path> named) {
         List<Document> documents = ScenarioText.read(file).documents();
         if (documents.size() != 1) {
-            throw Mistakes.ofFile(
-                    file.toString(), "a rubric must be one YAML document, with the keys title and parts");
+            throw Mistakes.ofFile(file.toString(), "a rubric must be one YAML document, with the keys title and parts");
         }
         Document document = documents.getFirst();
         Optional<Points> points = new PointsKeys(file, named).form().read(document.root());

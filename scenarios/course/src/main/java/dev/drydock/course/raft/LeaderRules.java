@@ -79,7 +79,8 @@ final class LeaderRules {
         if (now < was) {
             broke(
                     rule,
-                    "and lowered matchIndex[" + peer + "] from " + was + " to " + now + ". Within a term it must never decrease, even if replies arrive late or twice");
+                    "and lowered matchIndex[" + peer + "] from " + was + " to " + now
+                            + ". Within a term it must never decrease, even if replies arrive late or twice");
         } else if (now > was && confirmed < 0) {
             broke(
                     rule,
@@ -104,7 +105,8 @@ final class LeaderRules {
         if (now != was && (now < 1 || now > after.lastIndex() + 1)) {
             broke(
                     rule,
-                    "and changed nextIndex[" + peer + "] from " + was + " to " + now + ". It must stay between 1 and the last log index + 1, which is " + (after.lastIndex() + 1)
+                    "and changed nextIndex[" + peer + "] from " + was + " to " + now
+                            + ". It must stay between 1 and the last log index + 1, which is " + (after.lastIndex() + 1)
                             + ", even if replies arrive late or twice");
         } else if (mustCount(peer, reply) && now <= Step.lastNew(reply.request())) {
             broke(

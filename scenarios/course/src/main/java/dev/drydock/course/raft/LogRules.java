@@ -38,7 +38,8 @@ final class LogRules {
         if (!after.leads() && after.commitIndex() != before.commitIndex()) {
             broke(
                     Rule.FOLLOWER_COMMIT,
-                    changedCommit() + ". Unless it is the leader, only an AppendEntries that it accepts may change commitIndex");
+                    changedCommit()
+                            + ". Unless it is the leader, only an AppendEntries that it accepts may change commitIndex");
         }
     }
 
@@ -109,7 +110,8 @@ final class LogRules {
         } else if (after.commitIndex() != before.commitIndex()) {
             broke(
                     rule,
-                    "replied false, " + changedCommit() + ". After a failed check it must return immediately: its entries may not be the leader's");
+                    "replied false, " + changedCommit()
+                            + ". After a failed check it must return immediately: its entries may not be the leader's");
         }
     }
 
@@ -132,8 +134,8 @@ final class LogRules {
                     "and " + (kept < after.lastIndex() ? "replaced" : "deleted") + " its entry "
                             + (kept + 1)
                             + ", which conflicts with no new entry. Delete only from an entry with the same index"
-                                    + " and a different term: this request may be an old one, and the leader may"
-                                    + " rely on the entry");
+                            + " and a different term: this request may be an old one, and the leader may"
+                            + " rely on the entry");
             return;
         }
         List<Entry> added = request.entries().subList(Math.min(keep, lastNew) - prev, lastNew - prev);
@@ -145,7 +147,7 @@ final class LogRules {
                             + (conflicts
                                     ? "Its entry " + (keep + 1)
                                             + " had a different term from the new one, so it must delete that and"
-                                                    + " all that follow, and then append"
+                                            + " all that follow, and then append"
                                     : "It must append exactly those entries that it does not have yet"));
         }
     }

@@ -68,7 +68,7 @@ final class OwnFields {
                 if (given.contains(field.getName())) {
                     throw new InputException("the field " + field.getName() + " of " + type.getSimpleName()
                             + " hides the one in RaftNode, which the lab saves and checks. Delete yours, and use the"
-                                    + " inherited one; if yours is something else, such as a logger, rename it");
+                            + " inherited one; if yours is something else, such as a logger, rename it");
                 }
             }
         }

@@ -1,7 +1,6 @@
 package dev.drydock.scenario.model;
 
 import dev.drydock.engine.balance.Decision;
-import java.util.Set;
 import dev.drydock.engine.balance.ServiceWitness;
 import dev.drydock.live.process.Timings;
 import dev.drydock.record.LiveRecord.Kind;
@@ -12,6 +11,7 @@ import dev.drydock.sim.service.spec.ServicesSpec;
 import dev.drydock.trial.TrialSpec;
 import dev.drydock.trial.Trials;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Times the work of simulated servers as live ones time theirs. */

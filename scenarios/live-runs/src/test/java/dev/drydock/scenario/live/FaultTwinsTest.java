@@ -1,15 +1,11 @@
 package dev.drydock.scenario.live;
 
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
-import java.util.concurrent.ConcurrentHashMap;
-import dev.drydock.live.fleet.FleetProcess;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.engine.server.Trouble;
 import dev.drydock.live.conduct.Member;
 import dev.drydock.live.conduct.SteppedRun;
+import dev.drydock.live.fleet.FleetProcess;
 import dev.drydock.live.fleet.ProcessAddress;
 import dev.drydock.live.fleet.ProcessFleet;
 import dev.drydock.live.fleet.local.LocalFleet;
@@ -33,6 +29,9 @@ import dev.drydock.sim.fault.FaultSpec;
 import dev.drydock.trial.TrialSpec;
 import dev.drydock.trial.Trials;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -45,6 +44,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;

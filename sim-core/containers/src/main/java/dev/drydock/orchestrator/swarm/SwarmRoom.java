@@ -22,12 +22,11 @@ record SwarmRoom(Batch batch, Map<String, TaskGroup> groups, List<String> replic
     @Override
     public Optional<PendingReason> pending(WorkloadSpec service) {
         TaskGroup group = groups.get(service.name());
-        Predicate<NodeInfo> waits = node -> node.active(service.name()) == 0
-                && group.constraints().stream().allMatch(each -> each.holds(node));
+        Predicate<NodeInfo> waits = node ->
+                node.active(service.name()) == 0 && group.constraints().stream().allMatch(each -> each.holds(node));
         Optional<String> certain = batch.refusal(certain(group, group.reservations()), service, waits);
         boolean lacksRoom = certain.isPresent()
-                && batch.refusal(certain(group, Resources.NONE), service, waits)
-                        .isEmpty();
+                && batch.refusal(certain(group, Resources.NONE), service, waits).isEmpty();
         return certain.or(() -> batch.refusal(group, service, waits))
                 .map(why -> new PendingReason(why, lacksRoom, certain.isEmpty()));
     }
@@ -39,8 +38,7 @@ record SwarmRoom(Batch batch, Map<String, TaskGroup> groups, List<String> replic
         Map<Long, Integer> moved = new TreeMap<>();
         int unplaceable = 0;
         for (String service : replicated) {
-            int left =
-                    closed.stream().mapToInt(node -> node.active(service)).sum();
+            int left = closed.stream().mapToInt(node -> node.active(service)).sum();
             // A task may get its node only in a later batch.
             for (int before = 0; left > 0 && left != before; ) {
                 before = left;

@@ -199,11 +199,7 @@ public enum GroupKind implements CauseKind {
             "operations at a busy CPU|CPU",
             "the nodes' CPUs were too busy|waiting for the nodes' CPUs",
             ""),
-    DISK(
-            "disk",
-            "operations at a slow disk|disks",
-            "the nodes' disks were too slow|waiting for the nodes' disks",
-            ""),
+    DISK("disk", "operations at a slow disk|disks", "the nodes' disks were too slow|waiting for the nodes' disks", ""),
     WINDOW(
             "window",
             "operations behind a full window|full window",

@@ -37,12 +37,7 @@ public enum MessageKind implements CauseKind {
     MACHINE("machine-died", "dead machines", "a consumer's machine died", "", CauseTrait.PAUSE),
     MEMORY("out-of-memory", "the memory limit", "a consumer ran out of memory", "memoryLimit"),
     STOPPED("consumer-stopped", "stopped consumers", "a consumer was stopped", "", CauseTrait.PAUSE),
-    KILLED(
-            "killed-after-grace",
-            "killed consumers",
-            "consumers were killed mid-job at shutdown",
-            "",
-            CauseTrait.PAUSE),
+    KILLED("killed-after-grace", "killed consumers", "consumers were killed mid-job at shutdown", "", CauseTrait.PAUSE),
     SLOW("slow-consumer", "slowed consumers", "a consumer ran below its usual speed", ""),
     LATENCY("broker-latency", "the broker's latency", "consumers waited for the broker", ""),
     WORK("work", "the handler", "the handler worked", "", CauseTrait.WORK),
@@ -104,7 +99,8 @@ public enum MessageKind implements CauseKind {
     // Details of Kafka.
     ONE_EACH(", with no partition to spare", ""),
     REFUSED_SETTING("the broker lets no consumer join: its {bound} is {limit}", "{key}: {time}"),
-    LONG_BACK_OFF("back-offs exceeded the {interval} `maxPollInterval`, which reset the retry count", "backOff: {time}"),
+    LONG_BACK_OFF(
+            "back-offs exceeded the {interval} `maxPollInterval`, which reset the retry count", "backOff: {time}"),
     LONG_BATCH("processing a batch of {messages} exceeded the {interval} `maxPollInterval`", "maxPollRecords"),
     LONG_HANDLER("polls took too long, so consumers kept rejoining", "maxPollInterval: {interval}"),
     POLLS_HELD("polls exceeded `maxPollInterval`, waiting for {callee}", ""),

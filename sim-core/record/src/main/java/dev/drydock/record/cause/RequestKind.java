@@ -71,7 +71,8 @@ public enum RequestKind implements CauseKind {
             "the server that made them went down before it could send them",
             ""),
     IN_CALL("{callee}-{cause}", "{cause} ({callee})", "in calls to `{callee}`, {cause}", ""),
-    LOST_IN_GROUP("group-{cause}", "failed calls to the group ({cause:alt})", "calls to the group failed when {cause}", ""),
+    LOST_IN_GROUP(
+            "group-{cause}", "failed calls to the group ({cause:alt})", "calls to the group failed when {cause}", ""),
     KEPT_FROM_GROUP("group-{cause}", "{cause} (group)", "in calls to the group, {cause}", ""),
     STORM(
             "storm-{cause}",

@@ -61,7 +61,8 @@ public final class TermText {
     private static String withKey(String clause, Setting setting, String mark) {
         String owner = setting.owner.isEmpty() ? "" : mark + " of " + mark + setting.owner;
         String value = setting.value.isEmpty() ? "" : ": " + setting.value;
-        boolean unset = !mark.isEmpty() && setting.value.equals(CommonKind.UNSET.row().reason());
+        boolean unset =
+                !mark.isEmpty() && setting.value.equals(CommonKind.UNSET.row().reason());
         String key = " (" + mark + setting.key + owner + (unset ? mark + " is " + setting.value : value + mark) + ")";
         // The quoted words of a protocol may end with the key already.
         return setting.key.isEmpty() || clause.endsWith(key) ? clause : clause + key;

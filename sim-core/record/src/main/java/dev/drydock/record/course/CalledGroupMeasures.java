@@ -38,8 +38,8 @@ public final class CalledGroupMeasures {
                 .phrased(measure.phrase() + " in the group")
                 .ranked(rank == 0 ? 0 : Math.max(rank, LAST_OF_SERVICE + 1));
         return measure.name().equals(Measures.OUTAGE)
-                ? own.with(traits -> traits.ifUnended(
-                        "the longest outage of the group was %s or more, and one outlasted its trial"))
+                ? own.with(traits ->
+                        traits.ifUnended("the longest outage of the group was %s or more, and one outlasted its trial"))
                 : own;
     }
 }

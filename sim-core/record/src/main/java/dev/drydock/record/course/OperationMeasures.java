@@ -89,16 +89,15 @@ public final class OperationMeasures {
                         .ranked(290)
                         .answering(50)
                         .tolerating(0.25)
-                        .with(traits -> traits.ifUnended(
-                                "the longest outage was %s or more, and one outlasted its trial")),
+                        .with(traits ->
+                                traits.ifUnended("the longest outage was %s or more, and one outlasted its trial")),
                 Measure.period(
                                 Measures.UNAVAILABILITY,
                                 "Unavailability",
                                 "Longest period without a successful operation. The last one counts up to the end of the load, or like an outage until a waiting operation succeeds.")
                         .phrased("longest gap between successes")
-                        .with(
-                                traits -> traits.ifUnended(
-                                        "the longest gap between successes was %s or more, and one outlasted its trial"))
+                        .with(traits -> traits.ifUnended(
+                                "the longest gap between successes was %s or more, and one outlasted its trial"))
                         .ranked(295)
                         .answering(95)
                         .tolerating(0.25),

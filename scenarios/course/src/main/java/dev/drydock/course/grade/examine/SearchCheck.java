@@ -105,7 +105,7 @@ final class SearchCheck {
         if (result.progress().states() > search.states()) {
             return Optional.of(Outcome.notChecked("A group of " + members + " has more than "
                     + CountText.grouped(search.states(), "state") + " within the bounds of this search, so it was"
-                            + " not finished. Look for unnecessary messages, and for fields that count events."));
+                    + " not finished. Look for unnecessary messages, and for fields that count events."));
         } else if (result.end() == Exploration.End.MEMORY) {
             throw new OutOfMemoryError("in a complete search");
         } else if (!result.violations().isEmpty()) {
