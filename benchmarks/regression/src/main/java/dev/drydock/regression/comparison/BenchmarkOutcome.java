@@ -25,6 +25,7 @@ public sealed interface BenchmarkOutcome {
      * @param refuted estimate of the first pairs, if fresh pairs did not confirm that the new build is slower
      * @param reasons lines for the user that explain why it is slower or allocates more; often empty
      * @param pairSeconds duration of a pair that runs to its end
+     * @param lacksCounts whether an exact count of the old build could not be compared
      */
     record Compared(
             ComparedBenchmark result,
@@ -32,21 +33,12 @@ public sealed interface BenchmarkOutcome {
             int pairs,
             Optional<Change> refuted,
             List<String> reasons,
-            double pairSeconds)
+            double pairSeconds,
+            boolean lacksCounts)
             implements BenchmarkOutcome {
         public Compared {
             changed = Collections.unmodifiableSortedMap(new TreeMap<>(changed));
             reasons = List.copyOf(reasons);
-        }
-
-        /** Creates the result of pairs that all ran to their end. */
-        public Compared(
-                ComparedBenchmark result,
-                SortedMap<String, Count> changed,
-                int pairs,
-                Optional<Change> refuted,
-                List<String> reasons) {
-            this(result, changed, pairs, refuted, reasons, result.seconds() / pairs);
         }
 
         @Override
@@ -62,7 +54,8 @@ public sealed interface BenchmarkOutcome {
                     pairs,
                     refuted,
                     Stream.concat(reasons.stream(), more.stream()).toList(),
-                    pairSeconds);
+                    pairSeconds,
+                    lacksCounts);
         }
 
         /** Returns true if the new build does different work or allocates more. */

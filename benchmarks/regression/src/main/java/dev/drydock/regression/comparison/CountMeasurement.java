@@ -82,6 +82,8 @@ final class CountMeasurement implements Measurement {
                         changed,
                         times.counted(),
                         Optional.empty(),
-                        counts.remarks()));
+                        counts.remarks(),
+                        times.seconds() / times.counted(),
+                        !counts.remarks().isEmpty()));
     }
 }

@@ -237,7 +237,8 @@ final class PairMeasurement implements Measurement {
                                 .filter(first ->
                                         first.verdict() != found.deciding().verdict()),
                         remarks(unconfirmed),
-                        times.whole()));
+                        times.whole(),
+                        !counts.remarks().isEmpty()));
     }
 
     /** Returns false if the first answer rests on few pairs, and the fresh ones so far show less than half of it. */

@@ -100,7 +100,24 @@ class BuildComparisonTest {
     void aCountThatIsNoLongerExactIsNamed() {
         race.with("a", pair(1, 8, 8, 5, 5), pair(1, 8, 8, 5, 50));
 
-        assertThat(only().reasons()).containsExactly("events: not checked, because the new build has no exact count");
+        Compared compared = only();
+        assertThat(compared.reasons()).containsExactly("events: not checked, because the new build has no exact count");
+        assertThat(compared.with(List.of("a reason")).lacksCounts()).isTrue();
+    }
+
+    @Test
+    void aCountThatVanishedIsNamed() {
+        ExactCounts counts = new ExactCounts(new Benchmark("a", "avgt", new TreeMap<>()));
+        counts.add(0, "hits", 5);
+
+        assertThat(counts.remarks()).containsExactly("hits: not checked, because the new build has no exact count");
+    }
+
+    @Test
+    void aCountThatWasNeverExactIsNotMissed() {
+        race.with("a", pair(1, 8, 8, 5, 5), pair(1, 8, 8, 50, 50));
+
+        assertThat(only().lacksCounts()).isFalse();
     }
 
     @Test

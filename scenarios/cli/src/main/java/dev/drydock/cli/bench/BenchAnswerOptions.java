@@ -22,7 +22,7 @@ final class BenchAnswerOptions {
 
     @Option(
             names = "--strict",
-            description = "Also exit with status 1 if a result is unclear or a timing could not be checked.")
+            description = "Also exit with status 1 if a result is unclear or a measure could not be checked.")
     private boolean strict;
 
     @Option(

@@ -157,7 +157,8 @@ record BenchSummary(
             case UNCLEAR -> faults.addAll(strictly("unclear"));
             case NOT_CHECKED -> faults.addAll(strictly("not checked"));
             case NO_DIFFERENCE, FASTER -> {
-                if (compared.result().changes().anyMatch(part -> part.verdict() == BuildVerdict.NOT_CHECKED)) {
+                if (compared.lacksCounts()
+                        || compared.result().changes().anyMatch(part -> part.verdict() == BuildVerdict.NOT_CHECKED)) {
                     faults.addAll(strictly("partly not checked"));
                 }
             }

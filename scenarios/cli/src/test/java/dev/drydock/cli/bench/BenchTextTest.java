@@ -71,7 +71,7 @@ class BenchTextTest {
                 NONE,
                 time.pairs().size(),
                 Optional.empty(),
-                List.of());
+                List.of(), 9.5, false);
     }
 
     private static String text(BenchmarkOutcome... outcomes) {
@@ -108,13 +108,27 @@ class BenchTextTest {
                 "",
                 Optional.empty(),
                 new TreeMap<>(Map.of("p99", change(BuildVerdict.NOT_CHECKED, 0, 0, 0, 0, 0))));
-        List<BenchmarkOutcome> outcomes = List.of(new Compared(result, NONE, 6, Optional.empty(), List.of()));
+        List<BenchmarkOutcome> outcomes = List.of(new Compared(result, NONE, 6, Optional.empty(), List.of(), 9.5, false));
         BenchLabels labels = new BenchLabels(List.of(result.benchmark()));
 
         assertThat(new BenchSummary(outcomes, 0, false, labels, false).exitStatus())
                 .isZero();
         assertThat(new BenchSummary(outcomes, 0, false, labels, true).exitStatus())
                 .isOne();
+    }
+
+    @Test
+    void aCountThatWasNotCheckedFailsOnlyIfStrict() {
+        Compared same = compared(benchmark("A.a"), change(BuildVerdict.NO_DIFFERENCE, 0, -1, 1, 6, 0));
+        Compared lacking = new Compared(same.result(), NONE, 6, Optional.empty(), List.of("hits: not checked"), 1, true);
+        BenchLabels labels = new BenchLabels(List.of(same.benchmark()));
+        BiFunction<Compared, Boolean, Integer> status =
+                (outcome, strict) -> new BenchSummary(List.of(outcome), 0, false, labels, strict).exitStatus();
+
+        assertThat(text(lacking)).contains("hits: not checked");
+        assertThat(status.apply(lacking, false)).isZero();
+        assertThat(status.apply(lacking, true)).isOne();
+        assertThat(status.apply(same, true)).isZero();
     }
 
     @Test
@@ -131,7 +145,7 @@ class BenchTextTest {
                                 new TreeMap<>(Map.of("events", new Count(169_607, 177_887))),
                                 2,
                                 Optional.empty(),
-                                List.of()),
+                                List.of(), 9.5, false),
                         new Broken(benchmark("Other.broken"), "the new build failed:\njava.lang.Error: \u001b[31mno")))
                 .isEqualTo("""
                         EventQueue.events  no difference (within 3 %)                  6 pairs, 57 s
@@ -166,7 +180,7 @@ class BenchTextTest {
                 NONE,
                 12,
                 Optional.empty(),
-                List.of());
+                List.of(), 9.5, false);
         Compared group = compared.apply(same, Map.of("read", same, "write", slower));
 
         assertThat(text(compared.apply(slower, Map.of()), group)).isEqualTo("""
@@ -235,7 +249,7 @@ class BenchTextTest {
                         new TreeMap<>(Map.of("bytes", new Count(216, 262))),
                         12,
                         Optional.of(slower),
-                        List.of("the reason"))))
+                        List.of("the reason"), 9.5, false)))
                 .isEqualTo("""
                         A.a  no difference (within 3 %)                  12 pairs, 57 s
                             the first 6 pairs seemed slower by 5 % (4 to 7 %); further ones did not
