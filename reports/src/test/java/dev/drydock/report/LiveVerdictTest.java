@@ -198,6 +198,16 @@ class LiveVerdictTest {
     }
 
     @Test
+    void anAskedMeasureThatOneVariantLacksIsNoAgreement() {
+        List<OfVariant> variants = List.of(variant("a", CLOSE, GAP, RATE), variant("b", CLOSE, GAP));
+
+        assertThat(summary(RUN, new LiveComparison(0.95, variants, List.of(), List.of(), List.of())))
+                .containsIgnoringWhitespaces(
+                        "? The simulation",
+                        "The throughput of 'b' was not compared, because at least one run has no value.");
+    }
+
+    @Test
     void variantsAreListedInTheOrderOfTheSimulation() {
         Compared slow = new Compared(
                 CLOSE.name(),

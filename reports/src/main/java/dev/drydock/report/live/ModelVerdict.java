@@ -1,5 +1,12 @@
 package dev.drydock.report.live;
 
+import dev.drydock.report.wording.Words;
+import dev.drydock.verdict.Variants;
+import dev.drydock.verdict.MeasureOrder.Reason;
+import dev.drydock.record.Measure;
+import java.util.stream.Collectors;
+import java.util.TreeMap;
+import java.util.Map;
 import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Circumstance;
 import dev.drydock.record.LiveComparison;
@@ -65,12 +72,11 @@ record ModelVerdict(Verdict.Status status, String text, Optional<String> command
         Map<Boolean, List<Measure>> skipped = MeasureOrder.names(live, Reason.COMPARED, Reason.NAMED, Reason.EXPECTED)
                 .distinct()
                 .flatMap(name -> Variants.measure(live, name).or(() -> Measures.named(name)).stream())
-                .filter(measure -> comparison.variants().stream()
-                        .allMatch(variant -> variant.named(measure.name()).isEmpty()))
+                .filter(measure -> !lacking(measure, comparison).isEmpty())
                 .collect(Collectors.groupingBy(
                         measure -> measure.traits().tolerance() > 0, TreeMap::new, Collectors.toList()));
         skipped.forEach((hasTolerance, some) -> sentences.add("The "
-                + ListText.of(some.stream().map(Measure::phrase).toList(), "and")
+                + ListText.of(some.stream().map(each -> whereLacking(each, comparison)).toList(), "and")
                 + (some.size() == 1 ? " was" : " were") + " not compared, because "
                 + (hasTolerance ? "at least one run has no value." : "no tolerance is set.")));
         Optional<String> command = Optional.empty();
@@ -88,6 +94,19 @@ record ModelVerdict(Verdict.Status status, String text, Optional<String> command
                 ? Verdict.Status.BROKEN
                 : open.isEmpty() && !skipped.containsKey(true) ? Verdict.Status.HELD : Verdict.Status.UNDECIDED;
         return new ModelVerdict(status, String.join(" ", sentences), command);
+    }
+
+    /** Returns the quoted names of the variants in which a measure was not compared. */
+    private static List<String> lacking(Measure measure, LiveComparison comparison) {
+        return comparison.variants().stream()
+                .filter(variant -> variant.named(measure.name()).isEmpty())
+                .map(variant -> "'" + variant.settings() + "'")
+                .toList();
+    }
+
+    private static String whereLacking(Measure measure, LiveComparison comparison) {
+        List<String> names = lacking(measure, comparison);
+        return measure.phrase() + (names.size() < comparison.variants().size() ? " of " + Words.few(names) : "");
     }
 
     private static ModelVerdict undecided(String why) {
