@@ -28,6 +28,9 @@ public final class Calibration {
     /** Minimum share of the service times that steady servers must have, to stand for all. */
     private static final double REPRESENTATIVE = 0.25;
 
+    /** Share of timeouts that gets a warning. Without its longest 1 %, exponential work is about 5 % shorter. */
+    private static final double MANY_TIMEOUTS = 0.01;
+
     private final List<Sampled> sampled;
     private final Given given;
     private final List<Entry> entries = new ArrayList<>();
@@ -57,6 +60,7 @@ public final class Calibration {
      * @param simulated service times in a simulation of the same trials, by the server's process, such as {@code api-s2}
      * @param faulted the processes that a fault can hit
      * @param steady the speed of each process whose service times are just the work at that speed
+     * @param timedOut share of the live requests that timed out, in the variant where it is highest
      */
     public record Service(
             String name,
@@ -64,7 +68,8 @@ public final class Calibration {
             Optional<Delays> latency,
             Map<String, Sampled> simulated,
             Set<String> faulted,
-            Map<String, Double> steady) {}
+            Map<String, Double> steady,
+            double timedOut) {}
 
     /**
      * One fitted key of a scenario.
@@ -288,6 +293,14 @@ public final class Calibration {
                 FEWEST,
                 () -> steady.map(Fit::of)
                         .orElseGet(() -> Fit.of(service.work(), (own, ratio) -> own * ratio, ratios, count)));
+        if (service.timedOut() >= MANY_TIMEOUTS && count >= FEWEST && !isSwept(path)) {
+            missing.add(String.format(
+                    Locale.ROOT,
+                    "The fitted %s may be too short, because up to %.1f %% of the live requests timed out and only"
+                            + " successes are timed. Measure again with a longer timeout.",
+                    path,
+                    100 * service.timedOut()));
+        }
         if (count < all && !isSwept(path)) {
             missing.add(String.format(
                     Locale.ROOT,

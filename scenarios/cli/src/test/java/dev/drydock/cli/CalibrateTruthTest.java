@@ -111,6 +111,24 @@ class CalibrateTruthTest {
 
     @Test
     @Tag("simulation")
+    void workThatOftenTimedOutGetsAWarning() throws Exception {
+        String api = SERVICE.formatted("{ poisson: 30/s }", "{ exponential: 50ms }", "speed: 1", "random")
+                + "    caller: { timeout: 100ms }\n";
+        String web = api.replace("services:\n  api", "  web");
+        String patient = web.replace("web", "db").replace("100ms", "2s");
+        Path live = folder.resolve("live");
+        PretendedLiveRun.write(file("scenario", HEAD + api + web + patient), file("truth", "{}"), live, 0);
+
+        Done done = drydock("calibrate", live);
+
+        assertThat(done.status()).isZero();
+        assertThat(done.err().replaceAll("\\s+", " "))
+                .contains("services.api.work may be too short", "services.web.work may be too short")
+                .doesNotContain("services.db.work may be too short");
+    }
+
+    @Test
+    @Tag("simulation")
     void harmToAnyServiceCounts() throws Exception {
         String web = SLOW.replace("services:\n  api", "  web");
         LiveFiles files = PretendedLiveRun.write(

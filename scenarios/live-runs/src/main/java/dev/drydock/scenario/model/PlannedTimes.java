@@ -7,6 +7,7 @@ import dev.drydock.live.plan.Delays;
 import dev.drydock.record.Disruption;
 import dev.drydock.record.LiveRecord.Kind;
 import dev.drydock.record.LiveRecord.Sampled;
+import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.scenario.Nodes;
 import dev.drydock.scenario.PresetCosts;
@@ -18,6 +19,7 @@ import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.service.spec.ServerSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.spec.SpeedChanges;
+import dev.drydock.verdict.Variants;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -50,7 +52,7 @@ public final class PlannedTimes {
         return new Given(
                 loaded.scenario().network().jitter().map(PlannedTimes::delays),
                 loaded.scenario().services().stream()
-                        .map(service -> service(service, loaded, work))
+                        .map(service -> service(service, run, loaded, work))
                         .toList(),
                 stretched(run),
                 loaded.variants().stream()
@@ -60,7 +62,7 @@ public final class PlannedTimes {
                 loaded.variants().stream().anyMatch(variant -> PresetCosts.applyTo(variant.scenario())));
     }
 
-    private static Service service(ServiceSpec service, Loaded loaded, SimulatedWork work) {
+    private static Service service(ServiceSpec service, RunRecord run, Loaded loaded, SimulatedWork work) {
         String name = service.name();
         Set<String> faulted = new HashSet<>();
         // 0 for a server whose times are not the service's own work at one speed.
@@ -84,13 +86,18 @@ public final class PlannedTimes {
             }
         }
         speeds.entrySet().removeIf(each -> each.getValue() == 0 || faulted.contains(each.getKey()));
+        String prefix = name.equals(loaded.scenario().services().getFirst().name()) ? "" : name + ".";
         return new Service(
                 name,
                 delays(service.work()),
                 service.balancer().latency().map(PlannedTimes::delays),
                 work.of(name),
                 faulted,
-                work.timedEachAttempt(name, speeds.keySet()) ? speeds : Map.of());
+                work.timedEachAttempt(name, speeds.keySet()) ? speeds : Map.of(),
+                Variants.summaries(run, prefix + Measures.TIMED_OUT)
+                        .mapToDouble(share -> share.mean().value())
+                        .max()
+                        .orElse(0));
     }
 
     static void addParts(Nodes nodes, Map<Kind, String> parts) {
