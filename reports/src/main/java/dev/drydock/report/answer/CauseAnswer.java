@@ -1,6 +1,5 @@
 package dev.drydock.report.answer;
 
-import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Cause;
 import dev.drydock.record.CauseSummary;
 import dev.drydock.record.Fate;
@@ -114,10 +113,10 @@ record CauseAnswer(
     private String relief(Blame blame, Blame.Relief other) {
         CauseSummary cause = blame.cause();
         String what = switch (cause.fate()) {
-            case FAILED -> source("failures");
-            case UNANSWERED -> source("losses");
-            case REPEATED -> source("retries");
-            case HAPPENED -> "the number of these events";
+            case FAILED -> dueToIt("failures");
+            case UNANSWERED -> dueToIt("losses");
+            case REPEATED -> dueToIt(cause.of().noun().equals("message") ? "repeats" : "resends");
+            case HAPPENED -> "the number of " + cause.cause().title();
         };
         return switching(blame.variant(), other.variant()) + what + " from " + amount(cause.amount(), cause)
                 + (cause.share() > 0 ? " of " + cause.of().noun() + "s" : " per trial") + " to "
@@ -125,8 +124,8 @@ record CauseAnswer(
     }
 
     /** The details of the main cause are shown apart from it. */
-    private String source(String of) {
-        return (main ? "the main" : "this") + " source of " + of;
+    private String dueToIt(String of) {
+        return of + " due to " + (main ? "the main" : "this") + " cause";
     }
 
     private String what(Blame blame) {
@@ -192,7 +191,9 @@ record CauseAnswer(
                                 + (winner.isPresent() ? Quantities.time(delay.nanos()) : share + " of their time")
                                 + " ";
         return Stream.concat(
-                Stream.of((endsTheResult() ? ", mostly spent " : (followsItsVariants() ? "" : where) + spent)
+                Stream.of((endsTheResult()
+                                ? ", where most time was spent "
+                                : (followsItsVariants() ? "" : where) + spent)
                         + reason(cause)
                         + delay.aftermath()
                                 .map(rest -> ", and " + Math.round(100 * rest.share()) + " % "
@@ -204,7 +205,7 @@ record CauseAnswer(
                         + winner.map(other -> cut(other.variant(), "that", time(other.nanos())))
                                 .orElse("")),
                 delay.relief().filter(any -> winner.isEmpty()).stream()
-                        .map(other -> switching(delay.variant(), other.variant()) + source("delay") + " from "
+                        .map(other -> switching(delay.variant(), other.variant()) + dueToIt("the delay") + " from "
                                 + Quantities.time(delay.nanos()) + " to " + time(other.nanos())));
     }
 
@@ -228,8 +229,8 @@ record CauseAnswer(
         return delay.time().ofOutage() && parts.size() > 1
                 ? Stream.of((run.variants().size() == 1 ? "" : new SettingWords(run).with(List.of(delay.variant())))
                         + "the " + (Variants.isBehindService(run, delay.time().of()) ? "group's " : "")
-                        + (delay.variant().trialsDone() > 1 ? "average " : "") + "outage breaks down into "
-                        + ListText.of(parts, "and"))
+                        + (delay.variant().trialsDone() > 1 ? "average " : "") + "outage breaks down as follows: "
+                        + String.join(", ", parts))
                 : Stream.empty();
     }
 

@@ -275,7 +275,8 @@ record FindingWords(Question question, Selection chosen) {
         Explanation.Value value = finding.found(Explanation.Value.class);
         Statement values = statement(finding);
         String first = Words.sentence((value.successesOnly() ? "excluding failures, " : "") + values.clause());
-        String about = question.run().variants().size() == 1 ? "" : "for the " + Words.phrase(value.measure()) + ", ";
+        String about =
+                question.run().variants().size() == 1 ? "" : "as for the " + Words.phrase(value.measure()) + ", ";
         return values.details().isEmpty()
                 ? List.of(first)
                 : List.of(first, Words.sentence(about + String.join("; ", values.details())));

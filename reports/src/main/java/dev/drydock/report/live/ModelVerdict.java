@@ -1,12 +1,5 @@
 package dev.drydock.report.live;
 
-import dev.drydock.report.wording.Words;
-import dev.drydock.verdict.Variants;
-import dev.drydock.verdict.MeasureOrder.Reason;
-import dev.drydock.record.Measure;
-import java.util.stream.Collectors;
-import java.util.TreeMap;
-import java.util.Map;
 import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Circumstance;
 import dev.drydock.record.LiveComparison;
@@ -16,6 +9,7 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Verdict;
+import dev.drydock.report.wording.Words;
 import dev.drydock.verdict.LiveMeasure;
 import dev.drydock.verdict.MeasureOrder;
 import dev.drydock.verdict.MeasureOrder.Reason;
@@ -76,7 +70,11 @@ record ModelVerdict(Verdict.Status status, String text, Optional<String> command
                 .collect(Collectors.groupingBy(
                         measure -> measure.traits().tolerance() > 0, TreeMap::new, Collectors.toList()));
         skipped.forEach((hasTolerance, some) -> sentences.add("The "
-                + ListText.of(some.stream().map(each -> whereLacking(each, comparison)).toList(), "and")
+                + ListText.of(
+                        some.stream()
+                                .map(each -> whereLacking(each, comparison))
+                                .toList(),
+                        "and")
                 + (some.size() == 1 ? " was" : " were") + " not compared, because "
                 + (hasTolerance ? "at least one run has no value." : "no tolerance is set.")));
         Optional<String> command = Optional.empty();

@@ -221,7 +221,7 @@ class CpuUseTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "cpu: 1 | 60% | 5ms, holdsCore: true, calls: [ { service: bank } ] | 2 | saw CPU use of \\d+ %, as the threads waited for bank \\(`autoscale.cpu: 60%`\\)",
+                "cpu: 1 | 60% | 5ms, holdsCore: true, calls: [ { service: bank } ] | 2 | saw CPU use of \\d+ %, as threads waited for bank \\(`autoscale.cpu: 60%`\\)",
                 "cpu: 2 | 60% | 60ms | 1 | saw CPU use of \\d+ %, as `servers.cores` gives a replica 1 thread",
                 "cpu: 0.5, cpuLimit: 0.5 | 95% | 60ms | 4 | saw CPU use of \\d+ %, as a `cpuLimit` of 0.5 caps it",
                 "cpu: 0.1, cpuLimit: 0.1 | 80% | 150ms | 4 | scaled up slowly, as CPU use plateaued at \\d+ % \\(`cpuLimit`\\)"
@@ -248,8 +248,8 @@ class CpuUseTest {
         assertThat(trial.replicas().getLast().wanted()).isEqualTo(2);
         assertThat(trial.measures().get("web.cpu")).isCloseTo(0.05, within(0.002));
         assertThat(trial.causes())
-                .anyMatch(count ->
-                        count.cause().reason().endsWith("as the threads waited for mail (autoscale.queueLength)"));
+                .anyMatch(
+                        count -> count.cause().reason().endsWith("as threads waited for mail (autoscale.queueLength)"));
     }
 
     @Test

@@ -139,12 +139,12 @@ public final class ShardMeasures {
                                 LEADERS_MAX_AT_END,
                                 "Leaders at the end, max",
                                 "Most shards that a running machine led at the end.")
-                        .phrased("busiest machine's final leader count"),
+                        .phrased("final leader count on the busiest machine"),
                 Measure.count(
                                 LEADERS_MIN_AT_END,
                                 "Leaders at the end, min",
                                 "Fewest shards that a running machine led at the end.")
-                        .phrased("idlest machine's final leader count")
+                        .phrased("final leader count on the idlest machine")
                         .preferring(Measure.Better.HIGHER),
                 Measure.share(
                                 LEADERLESS_MEAN,

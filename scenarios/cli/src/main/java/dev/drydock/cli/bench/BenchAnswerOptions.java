@@ -29,8 +29,9 @@ final class BenchAnswerOptions {
             names = "--budget",
             paramLabel = "TIME",
             converter = DurationConverter.class,
-            description = "Approximate time limit, including builds, such as 20m. The time goes to benchmarks that"
-                    + " are still undecided, starting with those that look slower.")
+            description =
+                    "Approximate time limit, including builds, such as 20m. The budget is spent on benchmarks that"
+                            + " are still undecided, starting with those that look slower.")
     private Duration budget;
 
     @Option(

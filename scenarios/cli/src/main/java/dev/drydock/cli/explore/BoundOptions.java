@@ -32,7 +32,7 @@ final class BoundOptions {
     @Option(
             names = "--cas",
             paramLabel = "N",
-            description = "Maximum number of compare-and-sets. Each may expect a value that another request writes.")
+            description = "Maximum number of compare-and-sets. Their expected values can come from other requests.")
     private String cas;
 
     @Option(names = "--keys", paramLabel = "N", description = "Number of keys that requests choose from, up to 3.")
@@ -166,7 +166,7 @@ final class BoundOptions {
     @Option(
             names = "--law-memory",
             negatable = true,
-            description = "Include the history tracked by invariants in each state."
+            description = "Treat the history that invariants keep as part of each state."
                     + " Required for invariants to pass. Default: on.")
     private Boolean lawMemory;
 

@@ -108,7 +108,7 @@ public final class RolloutCommand implements Callable<Integer> {
             names = "--from",
             paramLabel = "FILE",
             description =
-                    "File that is currently deployed; may be repeated. The FILE arguments are then the new version.")
+                    "File that is currently deployed; may be repeated. The positional arguments are then the new version.")
     private List<Path> from = new ArrayList<>();
 
     @Option(

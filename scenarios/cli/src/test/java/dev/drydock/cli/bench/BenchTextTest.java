@@ -71,7 +71,9 @@ class BenchTextTest {
                 NONE,
                 time.pairs().size(),
                 Optional.empty(),
-                List.of(), 9.5, false);
+                List.of(),
+                9.5,
+                false);
     }
 
     private static String text(BenchmarkOutcome... outcomes) {
@@ -108,7 +110,8 @@ class BenchTextTest {
                 "",
                 Optional.empty(),
                 new TreeMap<>(Map.of("p99", change(BuildVerdict.NOT_CHECKED, 0, 0, 0, 0, 0))));
-        List<BenchmarkOutcome> outcomes = List.of(new Compared(result, NONE, 6, Optional.empty(), List.of(), 9.5, false));
+        List<BenchmarkOutcome> outcomes =
+                List.of(new Compared(result, NONE, 6, Optional.empty(), List.of(), 9.5, false));
         BenchLabels labels = new BenchLabels(List.of(result.benchmark()));
 
         assertThat(new BenchSummary(outcomes, 0, false, labels, false).exitStatus())
@@ -120,7 +123,8 @@ class BenchTextTest {
     @Test
     void aCountThatWasNotCheckedFailsOnlyIfStrict() {
         Compared same = compared(benchmark("A.a"), change(BuildVerdict.NO_DIFFERENCE, 0, -1, 1, 6, 0));
-        Compared lacking = new Compared(same.result(), NONE, 6, Optional.empty(), List.of("hits: not checked"), 1, true);
+        Compared lacking =
+                new Compared(same.result(), NONE, 6, Optional.empty(), List.of("hits: not checked"), 1, true);
         BenchLabels labels = new BenchLabels(List.of(same.benchmark()));
         BiFunction<Compared, Boolean, Integer> status =
                 (outcome, strict) -> new BenchSummary(List.of(outcome), 0, false, labels, strict).exitStatus();
@@ -145,7 +149,9 @@ class BenchTextTest {
                                 new TreeMap<>(Map.of("events", new Count(169_607, 177_887))),
                                 2,
                                 Optional.empty(),
-                                List.of(), 9.5, false),
+                                List.of(),
+                                9.5,
+                                false),
                         new Broken(benchmark("Other.broken"), "the new build failed:\njava.lang.Error: \u001b[31mno")))
                 .isEqualTo("""
                         EventQueue.events  no difference (within 3 %)                  6 pairs, 57 s
@@ -180,7 +186,9 @@ class BenchTextTest {
                 NONE,
                 12,
                 Optional.empty(),
-                List.of(), 9.5, false);
+                List.of(),
+                9.5,
+                false);
         Compared group = compared.apply(same, Map.of("read", same, "write", slower));
 
         assertThat(text(compared.apply(slower, Map.of()), group)).isEqualTo("""
@@ -249,7 +257,9 @@ class BenchTextTest {
                         new TreeMap<>(Map.of("bytes", new Count(216, 262))),
                         12,
                         Optional.of(slower),
-                        List.of("the reason"), 9.5, false)))
+                        List.of("the reason"),
+                        9.5,
+                        false)))
                 .isEqualTo("""
                         A.a  no difference (within 3 %)                  12 pairs, 57 s
                             the first 6 pairs seemed slower by 5 % (4 to 7 %); further ones did not

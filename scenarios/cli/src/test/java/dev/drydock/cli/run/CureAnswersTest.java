@@ -32,7 +32,7 @@ class CureAnswersTest {
                 """);
 
         assertThat(run.cause().key()).isEqualTo("balancer.policy");
-        assertThat(run.why()).containsPattern("Switching to `jsq` cut the main source of delay from");
+        assertThat(run.why()).containsPattern("Switching to `jsq` cut the delay due to the main cause from");
     }
 
     /** The crash and the return each cause one rebalance. */

@@ -79,7 +79,7 @@ public enum MessageKind implements CauseKind {
     HELD("the consumers were held by calls to {callee}", ""),
     STUCK("handlers were stuck in calls to {callees:service}", "calls"),
     SATURATED("the consumers were {share} busy, at {time} a {message}", ""),
-    BEHIND("the consumers were busy, at {share} average utilisation", ""),
+    BEHIND("the consumers were {share} busy on average", ""),
     PRELOADED("the consumers began with a backlog of {count}, at {time} each", ""),
     MOSTLY_CALLS(", mostly in calls to {callees:service}", "calls"),
     UNCONSUMED("the queue has no consumers", "consumers"),
@@ -97,14 +97,14 @@ public enum MessageKind implements CauseKind {
     PARKED("; parked in `{queue}`", ""),
 
     // Details of Kafka.
-    ONE_EACH(", with no partition to spare", ""),
+    ONE_EACH(", with too few partitions to add more", ""),
     REFUSED_SETTING("the broker lets no consumer join: its {bound} is {limit}", "{key}: {time}"),
     LONG_BACK_OFF(
             "back-offs exceeded the {interval} `maxPollInterval`, which reset the retry count", "backOff: {time}"),
     LONG_BATCH("processing a batch of {messages} exceeded the {interval} `maxPollInterval`", "maxPollRecords"),
     LONG_HANDLER("polls took too long, so consumers kept rejoining", "maxPollInterval: {interval}"),
     POLLS_HELD("polls exceeded `maxPollInterval`, waiting for {callee}", ""),
-    UNEVEN("one consumer has {most} of {all} partitions", "assignor: {name}"),
+    UNEVEN("one consumer had {most} of {all} partitions", "assignor: {name}"),
     NO_PARTITION("{idle} of {all} consumers had no partition", ""),
     BLOCKS("a poison message blocked its partition forever", "maxAttempts: not set"),
     RETRIES_BLOCK(", and retries blocked the partition", ""),

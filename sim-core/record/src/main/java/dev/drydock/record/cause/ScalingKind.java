@@ -130,7 +130,7 @@ public enum ScalingKind implements CauseKind {
     CAPPED("a `cpuLimit` of {limit} caps it", ""),
     FEW_THREADS("`{key}` gives a replica {threads:thread}", ""),
     FEW_CORES("the machines have too few cores", ""),
-    THREADS_WAIT("the threads waited for {callees:service}", "");
+    THREADS_WAIT("threads waited for {callees:service}", "");
 
     private final Row row;
 
