@@ -29,7 +29,6 @@ import java.util.stream.Stream;
  *
  * @param where names its variants
  * @param after the result that it follows, and whose value it explains; empty if it must make sense alone
- * @param main true for the cause in the answer itself
  * @param continues true if the sentence before it ends with its variants
  * @param withKeys false to leave out the keys of causes
  */
@@ -38,7 +37,7 @@ record CauseAnswer(
         Finding finding,
         String where,
         Optional<Finding> after,
-        boolean main,
+        
         boolean continues,
         boolean withKeys) {
     /** A cause with at least this part is the only one worth a word. */
@@ -54,11 +53,20 @@ record CauseAnswer(
                 .toList();
     }
 
-    /** Returns true if the result ends with just these losses or this time, so that the cause is the end of that sentence. */
+    /** Returns true if the result states just these losses, so that the cause is the end of that sentence. */
     boolean endsTheResult() {
-        return finding.explanation().orElseThrow() instanceof Blame blame
-                ? followsItsVariants() && blame.losses().isPresent()
-                : after.isPresent() && continues && finding.found(Delay.class).share() > 0.5;
+        return followsItsVariants()
+                && finding.explanation().orElseThrow() instanceof Blame blame
+                && blame.losses().isPresent();
+    }
+
+    /** Returns true if a detail says how much less another variant has of it. */
+    boolean hasRelief() {
+        return (finding.explanation().orElseThrow() instanceof Blame blame
+                        ? blame.relief().map(Blame.Relief::variant)
+                        : finding.found(Delay.class).relief().map(Delay.Relief::variant))
+                .filter(other -> !leads(other))
+                .isPresent();
     }
 
     private boolean followsItsVariants() {
@@ -113,19 +121,14 @@ record CauseAnswer(
     private String relief(Blame blame, Blame.Relief other) {
         CauseSummary cause = blame.cause();
         String what = switch (cause.fate()) {
-            case FAILED -> dueToIt("failures");
-            case UNANSWERED -> dueToIt("losses");
-            case REPEATED -> dueToIt(cause.of().noun().equals("message") ? "repeats" : "resends");
+            case FAILED -> "these failures";
+            case UNANSWERED -> "these losses";
+            case REPEATED -> cause.of().noun().equals("message") ? "these repeats" : "these resends";
             case HAPPENED -> "the number of " + cause.cause().title();
         };
         return switching(blame.variant(), other.variant()) + what + " from " + amount(cause.amount(), cause)
                 + (cause.share() > 0 ? " of " + cause.of().noun() + "s" : " per trial") + " to "
                 + amount(other.amount(), cause);
-    }
-
-    /** The details of the main cause are shown apart from it. */
-    private String dueToIt(String of) {
-        return of + " due to " + (main ? "the main" : "this") + " cause";
     }
 
     private String what(Blame blame) {
@@ -191,8 +194,7 @@ record CauseAnswer(
                                 + (winner.isPresent() ? Quantities.time(delay.nanos()) : share + " of their time")
                                 + " ";
         return Stream.concat(
-                Stream.of((endsTheResult()
-                                ? ", where most time was spent "
+                Stream.of((after.isPresent() && continues && delay.share() > 0.5 ? "the latter was mostly spent "
                                 : (followsItsVariants() ? "" : where) + spent)
                         + reason(cause)
                         + delay.aftermath()
@@ -205,7 +207,7 @@ record CauseAnswer(
                         + winner.map(other -> cut(other.variant(), "that", time(other.nanos())))
                                 .orElse("")),
                 delay.relief().filter(any -> winner.isEmpty()).stream()
-                        .map(other -> switching(delay.variant(), other.variant()) + dueToIt("the delay") + " from "
+                        .map(other -> switching(delay.variant(), other.variant()) + "that time from "
                                 + Quantities.time(delay.nanos()) + " to " + time(other.nanos())));
     }
 

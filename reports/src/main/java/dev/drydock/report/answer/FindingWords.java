@@ -54,7 +54,7 @@ record FindingWords(Question question, Selection chosen) {
                         finding.found(Explanation.StatedChecks.class).names();
                 yield said(finding, CheckAnswer.of(run, names, chosen.results().size() == 1));
             }
-            case CAUSE -> cause(finding).sentences();
+            case CAUSE -> withDetails(finding);
             case BOTTLENECK -> bottleneck(finding);
             case GROUP_LIMIT -> BottleneckAnswer.of(run, finding.variants(), namesKeys());
             case HOT_MACHINE -> {
@@ -179,6 +179,17 @@ record FindingWords(Question question, Selection chosen) {
         return chosen.results().getFirst().equals(result);
     }
 
+    /** The details of the main cause are shown apart from the answer, so they repeat what they refer to. */
+    private List<String> withDetails(Finding finding) {
+        CauseAnswer cause = cause(finding);
+        List<String> all = new ArrayList<>(cause.sentences());
+        if (chosen.cause().equals(Optional.of(finding)) && cause.hasRelief()) {
+            String where = new SettingWords(question.run()).with(finding.variants());
+            all.add(1, new CauseAnswer(question.run(), finding, where, Optional.empty(), false, false).sentences().getFirst());
+        }
+        return all;
+    }
+
     private CauseAnswer cause(Finding cause) {
         boolean main = chosen.cause().equals(Optional.of(cause));
         return new CauseAnswer(
@@ -186,7 +197,6 @@ record FindingWords(Question question, Selection chosen) {
                 cause,
                 where(cause),
                 explained().filter(any -> main),
-                main,
                 continues(cause),
                 namesKeys());
     }

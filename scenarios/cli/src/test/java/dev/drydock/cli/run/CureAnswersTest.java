@@ -32,7 +32,7 @@ class CureAnswersTest {
                 """);
 
         assertThat(run.cause().key()).isEqualTo("balancer.policy");
-        assertThat(run.why()).containsPattern("Switching to `jsq` cut the delay due to the main cause from");
+        assertThat(run.why()).containsPattern("Switching to `jsq` cut that time from");
     }
 
     /** The crash and the return each cause one rebalance. */

@@ -525,7 +525,7 @@ class HeadlineTest {
         assertThat(run.cause().variants()).containsExactly(run.run().variants().getLast());
         assertThat(run.answer() + Answer.to(run.run(), Optional.empty()).notices())
                 .containsOnlyOnce("timeout")
-                .contains("with `4s`, where most time was spent waiting for clients to try another node");
+                .contains("with `4s`. The latter was mostly spent waiting for clients to try another node");
         assertThat(run.cause().key()).isEqualTo("workload.timeout");
     }
 

@@ -163,7 +163,7 @@ class OwnCausesTest {
         assertThat(told(run("sweep={gate.locked: [0, 47, 40]}")))
                 .contains(
                         "at `47`. With `locked: 47`, visitors failed because =the gate was locked.",
-                        "Switching to `locked: 0` cut failures due to the main cause from 4.70 % of visitors to 0.");
+                        "Switching to `locked: 0` cut these failures from 4.70 % of visitors to 0.");
     }
 
     @Test

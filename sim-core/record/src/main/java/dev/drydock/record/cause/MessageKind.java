@@ -67,7 +67,7 @@ public enum MessageKind implements CauseKind {
     ELSEWHERE("{cause}-in-{queue:exact}", "{cause} in {queue}", "in `{queue}`, {cause}", ""),
     LEFT("{root}", "{message}s held up by {root}", "{why}", ""),
     REPEATED("{root}", "{things} due to {root}", "{why}", ""),
-    JOINS("rebalance", "rebalances for joins and leaves", "{why}", ""),
+    JOINS("rebalance", "rebalances due to joins and leaves", "{why}", ""),
     WAITING("{root}", "{root}", "waiting because {why}", ""),
     SPENT("{root}", "{root}", "{where}", ""),
 
@@ -97,7 +97,7 @@ public enum MessageKind implements CauseKind {
     PARKED("; parked in `{queue}`", ""),
 
     // Details of Kafka.
-    ONE_EACH(", with too few partitions to add more", ""),
+    ONE_EACH(", with too few partitions for more consumers", ""),
     REFUSED_SETTING("the broker lets no consumer join: its {bound} is {limit}", "{key}: {time}"),
     LONG_BACK_OFF(
             "back-offs exceeded the {interval} `maxPollInterval`, which reset the retry count", "backOff: {time}"),

@@ -6,21 +6,21 @@ import java.util.List;
 @SuppressWarnings("ImmutableEnumChecker") // The list in a row cannot be modified.
 public enum ScalingKind implements CauseKind {
     // Replicas that were added or removed.
-    HIGH("high-{metric}", "replicas added for {metric}", "{metric} was above its target", ""),
-    LOW("low-{metric}", "replicas removed for {metric}", "{metric} was below its target", ""),
+    HIGH("high-{metric}", "replicas added due to {metric}", "{metric} was above its target", ""),
+    LOW("low-{metric}", "replicas removed due to {metric}", "{metric} was below its target", ""),
     POISONED_LAG(
             "lag-behind-poison",
-            "replicas added for stuck lag",
+            "replicas added due to stuck lag",
             "the autoscaler counted the lag behind a poison message",
             "autoscale.excludePersistentLag: false"),
     UNCOMMITTED_LAG(
             "uncommitted-lag",
-            "replicas added for uncommitted lag",
+            "replicas added due to uncommitted lag",
             "the lag was mostly messages that were handled but not yet committed",
             "autoCommitInterval"),
     WARM_UP(
             "warm-up",
-            "replicas added for warming pods",
+            "replicas added due to warming pods",
             "new pods' CPU use during warm-up triggered scale-ups",
             "autoscale.stabiliseUp: {time}"),
     BELOW_MIN("below-min", "replicas added up to the minimum", "there were too few replicas", "autoscale.min: {min}"),
