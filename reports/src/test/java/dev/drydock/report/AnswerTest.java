@@ -21,13 +21,13 @@ class AnswerTest {
         hostile: With the default `</script><script>alert(1)</script><img src=x onerror=alert(2)>"'&${x}`, \
         the p99 write latency was 245 ms on average (expected: less than 200 ms).
         interrupted: With `heartbeat: 50ms` and `preVote: true`, the p99 write latency was 245 ms on average \
-        (expected: less than 200 ms); 1 other variant failed too.
+        (expected: less than 200 ms); 1 other variant failed the same expectation.
         leader-crash: The p99 write latency was 245 ms on average (expected: less than 200 ms).
         nothing-done: none
         one-trial: The p99 write latency was 248 ms (expected: less than 200 ms).
         services: The p99 latency was 89.4 ms on average (95 % CI 85.6–93.4 ms).
-        swept: With `heartbeat: 50ms` and `preVote: false`, the history is not linearizable in 1 of 20 trials.
-        two-leaders: The history is not linearizable in 1 of 20 trials.
+        swept: With `heartbeat: 50ms` and `preVote: false`, the history was not linearizable in 1 of 20 trials.
+        two-leaders: The history was not linearizable in 1 of 20 trials.
         """;
 
     @Test

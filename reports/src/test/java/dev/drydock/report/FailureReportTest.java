@@ -22,7 +22,7 @@ class FailureReportTest {
     void thePageBeginsWithTheCauseItsDrawingAndTheCommandThatRepeatsIt() {
         assertThat(PAGE.substring(PAGE.indexOf("</h1>"), PAGE.indexOf("<nav")))
                 .containsSubsequence(
-                        "The history is not linearizable in 1 of 20 trials.",
+                        "The history was not linearizable in 1 of 20 trials.",
                         "Stale read on key k1: client 78 read 57:42",
                         "<canvas id=\"chart\"",
                         "Repeat trial 2: ",
@@ -51,7 +51,7 @@ class FailureReportTest {
                         "variant",
                         1,
                         "sentence",
-                        "The history is not linearizable in 1 of 20 trials.",
+                        "The history was not linearizable in 1 of 20 trials.",
                         "cause",
                         "stale read on key k1: client 78 read 57:42 (21.416 s), but write 124:10 (client 124, 21.329"
                                 + " s) had replaced it before the read began",
@@ -92,7 +92,7 @@ class FailureReportTest {
 
         assertThat(narrow).startsWith("""
             Two leaders of one term
-            The history is not linearizable in 1 of 20 trials.
+            The history was not linearizable in 1 of 20 trials.
             20 trials of 60 s, warm-up 5 s, seed 42
 
             Stale read on key k1: client 78 read 57:42 (21.416 s), but

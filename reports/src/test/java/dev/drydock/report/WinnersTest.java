@@ -73,7 +73,7 @@ class WinnersTest {
                                     "`right` ranked first",
                                     failure.failedAsExpected()
                                             ? "`wrong` failed a check (linearizable)"
-                                            : "With `wrong`, the history is not linearizable")
+                                            : "With `wrong`, the history was not linearizable")
                             .doesNotContain("had the lowest", "★ wrong", "★ 10", ">★<"));
             assertThat(json(run))
                     .contains("winner=null", "drawback=failed a check")

@@ -1,5 +1,6 @@
 package dev.drydock.report.answer;
 
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Cause;
 import dev.drydock.record.CauseSummary;
 import dev.drydock.record.Fate;
@@ -142,7 +143,8 @@ record CauseAnswer(
     }
 
     private String what(CauseSummary cause) {
-        return new CauseWords(run).markedThings(cause.of()) + " " + CauseWords.verb(cause);
+        return (cause.fate() == Fate.UNANSWERED ? "some " : "")
+                + new CauseWords(run).markedThings(cause.of()) + " " + CauseWords.verb(cause);
     }
 
     /** A ranking states the losses of its variants itself. */
@@ -226,13 +228,13 @@ record CauseAnswer(
 
     private Stream<String> outageParts(Delay delay) {
         List<String> parts = delay.time().parts().stream()
-                .map(part -> part.cause().title() + " (" + Quantities.time(part.slowestNanos()) + ")")
+                .map(part -> Quantities.time(part.slowestNanos()) + " " + part.cause().marked(false))
                 .toList();
         return delay.time().ofOutage() && parts.size() > 1
                 ? Stream.of((run.variants().size() == 1 ? "" : new SettingWords(run).with(List.of(delay.variant())))
                         + "the " + (Variants.isBehindService(run, delay.time().of()) ? "group's " : "")
-                        + (delay.variant().trialsDone() > 1 ? "average " : "") + "outage breaks down as follows: "
-                        + String.join(", ", parts))
+                        + (delay.variant().trialsDone() > 1 ? "average " : "") + "outage included "
+                        + ListText.of(parts, "and"))
                 : Stream.empty();
     }
 

@@ -50,7 +50,8 @@ public final class FailureAnswer {
                         + reason(run, first)
                         + (alike.size() == 1
                                 ? ""
-                                : "; " + CountText.of(alike.size() - 1, "other variant") + " failed too")
+                                : "; " + CountText.of(alike.size() - 1, "other variant") + " failed the same "
+                                        + (first.isOfCheck() ? "check" : "expectation"))
                 : "the expectation " + Words.code(first.what()) + " was not met in " + alike.size() + " of "
                         + run.variants().size() + " variants";
         String sentence = EndingWords.capital(clause, run) + ".";
@@ -98,8 +99,8 @@ public final class FailureAnswer {
 
     private static String check(Failure failure) {
         return switch (failure.what()) {
-            case Checks.LINEARIZABLE -> "the history is not linearizable";
-            case Checks.LINEARIZABLE_WRITES -> "the history has an anomaly that stale reads do not explain";
+            case Checks.LINEARIZABLE -> "the history was not linearizable";
+            case Checks.LINEARIZABLE_WRITES -> "the history had an anomaly that stale reads do not explain";
             case Checks.ECHOED -> "an echo did not match its request";
             case Checks.UNIQUE -> "ids were not unique";
             case Checks.CONVERGED -> "the convergence check failed";

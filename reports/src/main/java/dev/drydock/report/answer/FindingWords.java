@@ -286,7 +286,7 @@ record FindingWords(Question question, Selection chosen) {
         Statement values = statement(finding);
         String first = Words.sentence((value.successesOnly() ? "excluding failures, " : "") + values.clause());
         String about =
-                question.run().variants().size() == 1 ? "" : "as for the " + Words.phrase(value.measure()) + ", ";
+                question.run().variants().size() == 1 ? "" : "for the " + Words.phrase(value.measure()) + ", ";
         return values.details().isEmpty()
                 ? List.of(first)
                 : List.of(first, Words.sentence(about + String.join("; ", values.details())));
@@ -361,7 +361,11 @@ record FindingWords(Question question, Selection chosen) {
     }
 
     private static String noValue(Explanation.Unmeasured found) {
-        return "no trial has a value for " + ListText.of(found.names(), "or")
-                + (found.ofGroup().isEmpty() ? "" : "; for a group, ask for " + ListText.of(found.ofGroup(), "or"));
+        return "no trial has a value for " + anyOf(found.names())
+                + (found.ofGroup().isEmpty() ? "" : "; for a group, ask for " + anyOf(found.ofGroup()));
+    }
+
+    private static String anyOf(List<String> measures) {
+        return ListText.of(measures.stream().map(Measures::suggested).map(Words::code).toList(), "or");
     }
 }

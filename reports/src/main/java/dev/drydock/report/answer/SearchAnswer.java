@@ -85,10 +85,10 @@ final class SearchAnswer {
         for (Series series : named) {
             text.append(
                     text.isEmpty()
-                            ? "With " + words.label(series) + ", "
+                            ? "With " + label(series) + ", "
                                     + (search.conditions().size() == 1 ? "" : "the condition ") + conditions + " "
                                     + clause(series, Words.code(search.key()) + " = ")
-                            : ". With " + words.label(series) + ", it " + clause(series, ""));
+                            : ". With " + label(series) + ", it " + clause(series, ""));
         }
         if (found.size() > 2 && all.size() > MOST_NAMED) {
             text.append(". These are the highest and the lowest of ")
@@ -103,6 +103,11 @@ final class SearchAnswer {
                     .append(" searches");
         }
         return text.toString();
+    }
+
+    private String label(Series series) {
+        VariantRecord any = words.variant(series.points().getFirst());
+        return new SettingWords(run).of(any, List.copyOf(series.settings().keySet()));
     }
 
     /** @param key precedes the first value */

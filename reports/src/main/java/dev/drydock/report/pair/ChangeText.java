@@ -1,5 +1,6 @@
 package dev.drydock.report.pair;
 
+import dev.drydock.report.wording.Words;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Block;
 import dev.drydock.record.Cell;
@@ -234,9 +235,9 @@ public record ChangeText(
         shown.stream()
                 .filter(row -> row.measure().caveat() != Caveat.NONE)
                 .forEach(row -> caveats.computeIfAbsent(row.measure().caveat(), any -> new ArrayList<>())
-                        .add(row.measure().measure()));
+                        .add(Words.code(Measures.suggested(row.measure().measure()))));
         caveats.forEach((caveat, measures) ->
-                notes.add("Mind " + PairAnswer.some(measures.stream().distinct().toList()) + ": "
+                notes.add("Caveat for " + PairAnswer.some(measures.stream().distinct().toList()) + ": "
                         + PairAnswer.caveat(caveat, "the last run", "this run") + "."));
         notes.addAll(noise(shown, more > 0, isBrief));
         notes.addAll(coverage(isBrief));
@@ -268,7 +269,9 @@ public record ChangeText(
                 .filter(row -> isOpen(row.measure()) && row.measure().caveat() == Caveat.NONE)
                 .findFirst()
                 .ifPresent(row -> sentences.add("To tell whether "
-                        + PairAnswer.placed(row.measure().measure(), List.of(row.variant())) + " has changed, "
+                        + PairAnswer.placed(
+                                Words.code(Measures.suggested(row.measure().measure())), List.of(row.variant()))
+                        + " has changed, "
                         + remedy(Math.max(TRIALS_AFTER_ONE, row.measure().trialsToDecide(RunPair.USUAL_MARGIN)))));
         return sentences;
     }

@@ -76,7 +76,7 @@ public record HotMachineWords(HotMachine found, boolean stated) {
     }
 
     private String name() {
-        return found.machine().map(name -> "machine " + name).orElse("each trial's busiest machine");
+        return found.machine().map(name -> "machine " + name).orElse("the busiest machine in each trial");
     }
 
     private String hot() {
@@ -85,7 +85,7 @@ public record HotMachineWords(HotMachine found, boolean stated) {
 
     /** Returns the words up to the verb of a cause. */
     private String subject() {
-        return stated ? name() : (found.areAllFull() ? name() + " saturated first" : hot()) + ": it";
+        return stated ? name() : (found.areAllFull() ? name() + " saturated first" : hot()) + " because it";
     }
 
     private String because(Quantity cause) {

@@ -126,8 +126,8 @@ class BottleneckTest {
             300 | can serve 300/s                 | rabbitmq: { prefetch: 1 }
             150 | a prefetch of 1                 | rabbitmq: { prefetch: 1 }, latency: 5ms
             100 | one consumer gets 100 %         | rabbitmq: { single-active-consumer: true }
-            200 | with 2 partitions, one consumer | kafka: { partitions: 2 }
-            200 | with 4 partitions, one consumer | kafka: { partitions: 4 }
+            200 | one consumer gets 50 % of the messages from 2 partitions | kafka: { partitions: 2 }
+            200 | one consumer gets 50 % of the messages from 4 partitions | kafka: { partitions: 4 }
             100 | one partition gets 100 %        | kafka: { partitions: 6 }, keys: { uniform: 1 }
             """)
     void theCapacityOfAQueueIsThatOfItsBusiestConsumer(double capacity, String reason, String broker) {

@@ -51,7 +51,7 @@ class HotMachinesTest {
             delimiter = '|',
             value = {
                 PILED + "answer=shards.load.imbalance | Machine m1 led 12 shards, versus an average of 4",
-                PILED + "nodes.cpu.perRequest=3.6ms; answer=write.p99 | Machine m1 was 100 % busy: it led 12 shards",
+                PILED + "nodes.cpu.perRequest=3.6ms; answer=write.p99 | Machine m1 was 100 % busy because it led 12 shards",
                 SPREAD + "answer=shards.load.imbalance | about even",
                 SPREAD
                         + "workload.keys={zipf: {count: 1200, exponent: 1}}; answer=shards.load.max | led shard 1, which got",
@@ -70,7 +70,7 @@ class HotMachinesTest {
                         + " cpu: 1, zone: c}]}; nodes.cpu.perMessage=500us; answer=shards.busy.max | m1 held 12"
                         + " replicas, versus an average of 5.1",
                 "workload.arrivals={closed: {clients: 30}}; nodes.disk={sync: 5ms, groupCommit: false}; answer=throughput | waited for disks",
-                "nodes.group.shards.count=1; measure.trials=4; answer=shards.load.max | Each trial's busiest machine",
+                "nodes.group.shards.count=1; measure.trials=4; answer=shards.load.max | The busiest machine in each trial",
                 PILED
                         + "machines.count=12; workload.keys={zipf: {count: 1200, exponent: 1}}; faults=[{at: 500ms, for: 2s, crash: all}]; answer=shards.load.max | led shard 1,",
                 "nodes.group.shards.count=1; answer=shards.load.max | fewer leaders than machines",

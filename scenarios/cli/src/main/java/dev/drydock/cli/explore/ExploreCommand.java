@@ -130,8 +130,8 @@ public final class ExploreCommand implements Callable<Integer> {
     @Option(
             names = "--widen",
             negatable = true,
-            description = "Keep the given bounds fixed and widen the others until time runs out. Default: on unless a"
-                    + " bound is given.")
+            description = "Keep the given bounds fixed and widen the others until time runs out. Default: on, or off"
+                    + " if you set a bound.")
     private Boolean widen;
 
     @Option(

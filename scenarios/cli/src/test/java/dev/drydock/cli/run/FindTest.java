@@ -89,8 +89,9 @@ class FindTest {
                 COUNT);
 
         assertThat(found.answer())
-                .startsWith("With work = heavy, `p99(sojourn) < 30ms` holds at `" + COUNT
-                        + "` = 6 and above (it fails at 5). With work = light, it holds at 3 and above (it fails at 2)."
+                .startsWith("With `work: heavy`, `p99(sojourn) < 30ms` holds at `" + COUNT
+                        + "` = 6 and above (it fails at 5). With `work: light`,"
+                        + " it holds at 3 and above (it fails at 2)."
                         + " These are the highest and the lowest of 3 estimates. No single boundary"
                         + " was found in 1 of 4 searches.");
         assertThat(found.status()).isOne();
@@ -121,7 +122,7 @@ class FindTest {
         assertThat(second.out()).isEqualTo(first.out());
         assertThat(again.status()).as(again.out()).isZero();
         assertThat(again.out())
-                .contains("With round-robin, `sojourn.p99 < 110ms` holds at `" + COUNT + "` = 3 and above", "jsq");
+                .contains("With `round-robin`, `sojourn.p99 < 110ms` holds at `" + COUNT + "` = 3 and above", "jsq");
         assertThat(folder.resolve("again/trials.csv")).hasContent(table);
         assertThat(out.resolve("unfinished")).doesNotExist();
 

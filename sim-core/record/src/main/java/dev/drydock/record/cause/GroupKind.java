@@ -78,7 +78,7 @@ public enum GroupKind implements CauseKind {
     FIRST_ANSWER(
             "first-answer",
             "operations behind the backlog|getting the first reply",
-            "the backlog of an outage came first|on the backlog and the first answer",
+            "the backlog of an outage came first|waiting behind the backlog for the first reply",
             ""),
     AVOIDED(
             "node-avoided",
@@ -324,7 +324,7 @@ public enum GroupKind implements CauseKind {
     IN_SHARD(", mostly in {shards:shard}", ""),
     ON_DEPOSED(" on {nodes:node}, which deposed it as leader", ""),
     BY_FACTOR(" by a factor of {factor}", ""),
-    BLOCKING(", with `nodes.disk.blocking`", "");
+    BLOCKING(" while `nodes.disk.blocking` was on", "");
 
     private final Row row;
 

@@ -97,11 +97,11 @@ public enum MessageKind implements CauseKind {
     PARKED("; parked in `{queue}`", ""),
 
     // Details of Kafka.
-    ONE_EACH(", with too few partitions for more consumers", ""),
+    ONE_EACH(", and there were too few partitions for more consumers", ""),
     REFUSED_SETTING("the broker lets no consumer join: its {bound} is {limit}", "{key}: {time}"),
     LONG_BACK_OFF(
-            "back-offs exceeded the {interval} `maxPollInterval`, which reset the retry count", "backOff: {time}"),
-    LONG_BATCH("processing a batch of {messages} exceeded the {interval} `maxPollInterval`", "maxPollRecords"),
+            "consumers backed off beyond the {interval} `maxPollInterval`, so retries started over", "backOff: {time}"),
+    LONG_BATCH("a batch of {messages} took longer than the {interval} `maxPollInterval`", "maxPollRecords"),
     LONG_HANDLER("polls took too long, so consumers kept rejoining", "maxPollInterval: {interval}"),
     POLLS_HELD("polls exceeded `maxPollInterval`, waiting for {callee}", ""),
     UNEVEN("one consumer had {most} of {all} partitions", "assignor: {name}"),

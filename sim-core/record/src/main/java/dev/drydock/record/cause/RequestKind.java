@@ -212,7 +212,7 @@ public enum RequestKind implements CauseKind {
     PAUSING(
             "{service}-pausing",
             "pausing servers of {service}|at pausing servers of {service}",
-            "on {servers:server} in `{service}` during and after pauses",
+            "waiting because of pauses on {servers:server} in `{service}`",
             "servers.pauses"),
     SLOWED(
             "{service}-slowed",

@@ -11,7 +11,7 @@ public enum ScalingKind implements CauseKind {
     POISONED_LAG(
             "lag-behind-poison",
             "replicas added due to stuck lag",
-            "the autoscaler counted the lag behind a poison message",
+            "the autoscaler added replicas for messages stuck behind a poison message",
             "autoscale.excludePersistentLag: false"),
     UNCOMMITTED_LAG(
             "uncommitted-lag",
@@ -21,7 +21,7 @@ public enum ScalingKind implements CauseKind {
     WARM_UP(
             "warm-up",
             "replicas added due to warming pods",
-            "new pods' CPU use during warm-up triggered scale-ups",
+            "new pods used extra CPU while warming up, so the autoscaler added more",
             "autoscale.stabiliseUp: {time}"),
     BELOW_MIN("below-min", "replicas added up to the minimum", "there were too few replicas", "autoscale.min: {min}"),
     ABOVE_MAX(
@@ -101,7 +101,7 @@ public enum ScalingKind implements CauseKind {
     LOW_CPU(
             "held-by-low-cpu",
             "evaluations held back by low CPU use",
-            "the autoscaler saw {metric} of {use}, as {why}",
+            "the autoscaler tracks {metric}, which was only {use}: {why}",
             "",
             CauseTrait.SHORTAGE),
     NO_REQUEST(
@@ -130,7 +130,7 @@ public enum ScalingKind implements CauseKind {
     CAPPED("a `cpuLimit` of {limit} caps it", ""),
     FEW_THREADS("`{key}` gives a replica {threads:thread}", ""),
     FEW_CORES("the machines have too few cores", ""),
-    THREADS_WAIT("threads waited for {callees:service}", "");
+    THREADS_WAIT("threads were waiting for {callees:service}", "");
 
     private final Row row;
 

@@ -354,13 +354,12 @@ final class Capacities {
         double slowest = servers.stream().mapToDouble(this::heldNanos).max().orElseThrow();
         boolean even = !keyed && share * consumers < 1 + 1e-9;
         String consumer = even && slowest > fastest ? "the slowest consumer gets " : "one consumer gets ";
-        String who = hot
-                ? "one partition gets "
-                : broker.partitions() > 0
-                        ? "with " + CountText.grouped(broker.allPartitions(), "partition") + ", " + consumer
-                        : consumer;
+        String where = hot || broker.partitions() == 0
+                ? ""
+                : " from " + CountText.grouped(broker.allPartitions(), "partition");
         Capacity limited = all.orLower(
-                1e9 / (even ? slowest : fastest) / share, who + LoadWords.percent(share) + " of the messages");
+                1e9 / (even ? slowest : fastest) / share,
+                (hot ? "one partition gets " : consumer) + LoadWords.percent(share) + " of the messages" + where);
         return keyed || (!even && slowest > fastest) ? limited.atMost() : limited;
     }
 
