@@ -25,7 +25,7 @@ public final class Calibration {
     /** Minimum number of container starts for fitting their duration. */
     static final int FEWEST_STARTS = 3;
 
-    /** Minimum share of the service times that steady servers must have, to stand for all. */
+    /** Minimum share of the service times that steady servers must have to represent all. */
     private static final double REPRESENTATIVE = 0.25;
 
     /** Share of timeouts that gets a warning. Without its longest 1 %, exponential work is about 5 % shorter. */
