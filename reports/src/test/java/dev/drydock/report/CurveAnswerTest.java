@@ -199,7 +199,7 @@ class CurveAnswerTest {
         RunRecord run = sweep.run();
 
         assertThat(TextReport.render(run, new TextStyle(false, true, 400)))
-                .contains("3 variants, each 5 to 15 trials of 20 s", "In every variant");
+                .contains("3 variants, each 5 to 15 trials of 20 s", "Across all variants");
         assertThat(HtmlReport.render(run))
                 .contains("5 to 15 for each of 3 variants")
                 .doesNotContain("fewer than 15");
