@@ -34,13 +34,8 @@ import java.util.stream.Stream;
  * @param withKeys false to leave out the keys of causes
  */
 record CauseAnswer(
-        RunRecord run,
-        Finding finding,
-        String where,
-        Optional<Finding> after,
-        
-        boolean continues,
-        boolean withKeys) {
+        RunRecord run, Finding finding, String where, Optional<Finding> after, boolean continues, boolean withKeys) {
+
     /** A cause with at least this part is the only one worth a word. */
     private static final double NEARLY_ALL = 0.95;
 
@@ -143,8 +138,8 @@ record CauseAnswer(
     }
 
     private String what(CauseSummary cause) {
-        return (cause.fate() == Fate.UNANSWERED ? "some " : "")
-                + new CauseWords(run).markedThings(cause.of()) + " " + CauseWords.verb(cause);
+        return (cause.fate() == Fate.UNANSWERED ? "some " : "") + new CauseWords(run).markedThings(cause.of()) + " "
+                + CauseWords.verb(cause);
     }
 
     /** A ranking states the losses of its variants itself. */
@@ -196,7 +191,8 @@ record CauseAnswer(
                                 + (winner.isPresent() ? Quantities.time(delay.nanos()) : share + " of their time")
                                 + " ";
         return Stream.concat(
-                Stream.of((after.isPresent() && continues && delay.share() > 0.5 ? "the latter was mostly spent "
+                Stream.of((after.isPresent() && continues && delay.share() > 0.5
+                                ? "the latter was mostly spent "
                                 : (followsItsVariants() ? "" : where) + spent)
                         + reason(cause)
                         + delay.aftermath()
@@ -228,7 +224,8 @@ record CauseAnswer(
 
     private Stream<String> outageParts(Delay delay) {
         List<String> parts = delay.time().parts().stream()
-                .map(part -> Quantities.time(part.slowestNanos()) + " " + part.cause().marked(false))
+                .map(part -> Quantities.time(part.slowestNanos()) + " "
+                        + part.cause().marked(false))
                 .toList();
         return delay.time().ofOutage() && parts.size() > 1
                 ? Stream.of((run.variants().size() == 1 ? "" : new SettingWords(run).with(List.of(delay.variant())))

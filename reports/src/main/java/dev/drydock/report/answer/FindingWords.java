@@ -185,7 +185,11 @@ record FindingWords(Question question, Selection chosen) {
         List<String> all = new ArrayList<>(cause.sentences());
         if (chosen.cause().equals(Optional.of(finding)) && cause.hasRelief()) {
             String where = new SettingWords(question.run()).with(finding.variants());
-            all.add(1, new CauseAnswer(question.run(), finding, where, Optional.empty(), false, false).sentences().getFirst());
+            all.add(
+                    1,
+                    new CauseAnswer(question.run(), finding, where, Optional.empty(), false, false)
+                            .sentences()
+                            .getFirst());
         }
         return all;
     }
@@ -193,12 +197,7 @@ record FindingWords(Question question, Selection chosen) {
     private CauseAnswer cause(Finding cause) {
         boolean main = chosen.cause().equals(Optional.of(cause));
         return new CauseAnswer(
-                question.run(),
-                cause,
-                where(cause),
-                explained().filter(any -> main),
-                continues(cause),
-                namesKeys());
+                question.run(), cause, where(cause), explained().filter(any -> main), continues(cause), namesKeys());
     }
 
     /** Returns false after a failed bound, where a key would read as advice that has not been tried. */
@@ -285,8 +284,7 @@ record FindingWords(Question question, Selection chosen) {
         Explanation.Value value = finding.found(Explanation.Value.class);
         Statement values = statement(finding);
         String first = Words.sentence((value.successesOnly() ? "excluding failures, " : "") + values.clause());
-        String about =
-                question.run().variants().size() == 1 ? "" : "for the " + Words.phrase(value.measure()) + ", ";
+        String about = question.run().variants().size() == 1 ? "" : "for the " + Words.phrase(value.measure()) + ", ";
         return values.details().isEmpty()
                 ? List.of(first)
                 : List.of(first, Words.sentence(about + String.join("; ", values.details())));
@@ -366,6 +364,7 @@ record FindingWords(Question question, Selection chosen) {
     }
 
     private static String anyOf(List<String> measures) {
-        return ListText.of(measures.stream().map(Measures::suggested).map(Words::code).toList(), "or");
+        return ListText.of(
+                measures.stream().map(Measures::suggested).map(Words::code).toList(), "or");
     }
 }

@@ -1,6 +1,5 @@
 package dev.drydock.report.pair;
 
-import dev.drydock.report.wording.Words;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Block;
 import dev.drydock.record.Cell;
@@ -16,6 +15,7 @@ import dev.drydock.report.block.Shortened;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.wording.MoreTrialsWords;
 import dev.drydock.report.wording.Quantities;
+import dev.drydock.report.wording.Words;
 import dev.drydock.verdict.RunVerdict;
 import dev.drydock.verdict.pair.MeasurePair;
 import dev.drydock.verdict.pair.MeasurePair.Caveat;
@@ -236,8 +236,8 @@ public record ChangeText(
                 .filter(row -> row.measure().caveat() != Caveat.NONE)
                 .forEach(row -> caveats.computeIfAbsent(row.measure().caveat(), any -> new ArrayList<>())
                         .add(Words.code(Measures.suggested(row.measure().measure()))));
-        caveats.forEach((caveat, measures) ->
-                notes.add("Caveat for " + PairAnswer.some(measures.stream().distinct().toList()) + ": "
+        caveats.forEach((caveat, measures) -> notes.add(
+                "Caveat for " + PairAnswer.some(measures.stream().distinct().toList()) + ": "
                         + PairAnswer.caveat(caveat, "the last run", "this run") + "."));
         notes.addAll(noise(shown, more > 0, isBrief));
         notes.addAll(coverage(isBrief));

@@ -248,8 +248,8 @@ class CpuUseTest {
         assertThat(trial.replicas().getLast().wanted()).isEqualTo(2);
         assertThat(trial.measures().get("web.cpu")).isCloseTo(0.05, within(0.002));
         assertThat(trial.causes())
-                .anyMatch(
-                        count -> count.cause().reason().endsWith(": threads were waiting for mail (autoscale.queueLength)"));
+                .anyMatch(count ->
+                        count.cause().reason().endsWith(": threads were waiting for mail (autoscale.queueLength)"));
     }
 
     @Test

@@ -51,7 +51,8 @@ class HotMachinesTest {
             delimiter = '|',
             value = {
                 PILED + "answer=shards.load.imbalance | Machine m1 led 12 shards, versus an average of 4",
-                PILED + "nodes.cpu.perRequest=3.6ms; answer=write.p99 | Machine m1 was 100 % busy because it led 12 shards",
+                PILED
+                        + "nodes.cpu.perRequest=3.6ms; answer=write.p99 | Machine m1 was 100 % busy because it led 12 shards",
                 SPREAD + "answer=shards.load.imbalance | about even",
                 SPREAD
                         + "workload.keys={zipf: {count: 1200, exponent: 1}}; answer=shards.load.max | led shard 1, which got",
