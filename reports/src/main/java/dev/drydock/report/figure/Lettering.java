@@ -51,7 +51,7 @@ public final class Lettering {
                 lines.add(lines.removeLast() + " " + word);
             } else {
                 lines.add("");
-                for (String part : word.split("(?<=[a-z][-.])")) {
+                for (String part : word.split("(?<=[a-z][-.])", -1)) {
                     boolean fits = lines.getLast().isEmpty() || width(lines.getLast() + part, size) <= room;
                     lines.add(fitted((fits ? lines.removeLast() : "") + part, size, room));
                 }
