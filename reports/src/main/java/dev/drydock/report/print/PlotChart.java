@@ -1,5 +1,6 @@
 package dev.drydock.report.print;
 
+import dev.drydock.report.wording.VariantWords;
 import dev.drydock.record.Estimate;
 import dev.drydock.report.figure.Lettering;
 import dev.drydock.report.figure.Line;
@@ -46,6 +47,10 @@ final class PlotChart {
 
     /** Characters for which Java draws nothing in any font. */
     private static final String INVISIBLE = "\u206a\u206b\u206c\u206d\u206e\u206f";
+
+    /** XChart thins ticks while a horizontal label, or one of the lowest three, has over 20 characters, invisible ones included. */
+    private static final int LONGEST_CHECKED = 17;
+
 
     private static final double[] GAP = {0, Double.NaN};
 
@@ -147,6 +152,9 @@ final class PlotChart {
             if (!labels.containsKey(tick)) {
                 String text = tick < low || tick > high ? "" : ruler.label(tick);
                 String label = text.isEmpty() ? " " : plain(Lettering.fitted(text, TEXT, 0.55 * width));
+                if (ruler.equals(x) || tick < low + 2 || plot.y().rows().size() > MOST_ROWS) {
+                    label = VariantWords.shortened(label, LONGEST_CHECKED);
+                }
                 for (int n = labels.containsValue(label) ? labels.size() : 0; n > 0; n /= INVISIBLE.length()) {
                     label += INVISIBLE.charAt(n % INVISIBLE.length());
                 }

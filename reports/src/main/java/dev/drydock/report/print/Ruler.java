@@ -40,7 +40,8 @@ final class Ruler {
         double low = scale.low();
         double high = scale.high();
         if (!scale.rows().isEmpty()) {
-            toTicks = row -> -row;
+            // No row is at 0. XChart never leaves out that tick, and would loop forever if it rejected its label.
+            toTicks = row -> -1 - row;
             fromTicks = toTicks;
         } else if (scale.kind() == Scale.Kind.LINEAR || (scale.kind() == Scale.Kind.PERCENTILE && high >= 100)) {
             List<Double> ticks = Ticks.of(scale, length, across);
@@ -61,7 +62,7 @@ final class Ruler {
                 && high >= 5 * low
                 && Ticks.round(low, high, 1).size() < 3) {
             toTicks = value -> perDecade(FastMath.log10(Math.max(Double.MIN_VALUE, value)), ROUND, THIRDS);
-            fromTicks = tick -> rounded(FastMath.pow(10, perDecade(tick, THIRDS, ROUND)));
+            fromTicks = tick -> tick % 1 == 0 ? rounded(FastMath.pow(10, perDecade(tick, THIRDS, ROUND))) : Double.NaN;
         } else {
             double factor = Ticks.round(low, high, 1).size() >= 3 ? 10 : factor(high / low);
             double first = factor == 10
@@ -135,6 +136,6 @@ final class Ruler {
         if (!Double.isNaN(zero) && value < scale.low() * (1 - 1e-6)) {
             return tick == zero ? "0" : "";
         }
-        return Ticks.label(value);
+        return Double.isNaN(value) ? "" : Ticks.label(value);
     }
 }

@@ -1,5 +1,7 @@
 package dev.drydock.report.print;
 
+import org.junit.jupiter.api.Timeout;
+import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -46,6 +48,18 @@ class PngTest {
             for (int tick = (int) Math.ceil(ruler.low()); tick <= ruler.high(); tick++) {
                 assertThat(ruler.of(Double.parseDouble(ruler.label(tick).replace(",", ""))))
                         .isCloseTo(tick, within(0.25));
+            }
+        }
+    }
+
+    @Test
+    @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void rowsHaveTheirTicksHoweverLongTheirNamesAre() {
+        for (int count : List.of(1, 2, 3, 18)) {
+            for (int length : List.of(16, 20, 21, 40)) {
+                Scale rows = Scale.rows(Collections.nCopies(count, "i".repeat(length)));
+
+                assertThat(gridLines(draw(TEN, new Plot("", rows, List.of())))).isEqualTo(count);
             }
         }
     }
