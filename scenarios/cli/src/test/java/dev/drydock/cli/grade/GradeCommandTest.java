@@ -177,7 +177,7 @@ final class GradeCommandTest {
         assertThat(csv)
                 .as(done.err())
                 .content()
-                .contains("kim_123_node.py,not built,0,", "lee.py,graded,0,", "1.1: The check");
+                .contains("kim_123_node.py,not built,0,", "lee.py,graded,0,", "1.1: The convergence check");
         assertThat(out.resolve("kim_123_node.py/report.txt")).content().contains("SyntaxError");
         assertThat(out.resolve("lee.py/report.txt"))
                 .content()
