@@ -1,6 +1,5 @@
 package dev.drydock.report.print;
 
-import dev.drydock.report.wording.VariantWords;
 import dev.drydock.record.Estimate;
 import dev.drydock.report.figure.Lettering;
 import dev.drydock.report.figure.Line;
@@ -9,6 +8,7 @@ import dev.drydock.report.figure.LineChart.Plot;
 import dev.drydock.report.figure.Look;
 import dev.drydock.report.figure.Mark;
 import dev.drydock.report.figure.Picture;
+import dev.drydock.report.wording.VariantWords;
 import java.awt.BasicStroke;
 import java.awt.Color;
 import java.awt.Font;
@@ -50,7 +50,6 @@ final class PlotChart {
 
     /** XChart thins ticks while a horizontal label, or one of the lowest three, has over 20 characters, invisible ones included. */
     private static final int LONGEST_CHECKED = 17;
-
 
     private static final double[] GAP = {0, Double.NaN};
 

@@ -1,7 +1,5 @@
 package dev.drydock.report.print;
 
-import org.junit.jupiter.api.Timeout;
-import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -16,11 +14,13 @@ import dev.drydock.report.figure.Scale;
 import dev.drydock.report.figure.Scale.Kind;
 import java.awt.Color;
 import java.awt.image.BufferedImage;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Looks at the pixels that XChart draws. */
 class PngTest {
