@@ -243,7 +243,7 @@ record Bug(String name, String check, String says, List<String> edits) {
             of(
                     "no leader lasts",
                     "A first leader",
-                    "first lasting leader",
+                    "first stable leader",
                     "resetElectionTimer(); // as a follower",
                     ""),
             of(
