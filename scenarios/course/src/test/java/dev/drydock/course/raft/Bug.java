@@ -396,7 +396,7 @@ record Bug(String name, String check, String says, List<String> edits) {
             of(
                     "the whole log is saved",
                     "Save only what has changed",
-                    "written to journals",
+                    "journal write volume",
                     "saveLog(index);",
                     "saveLog(1);"));
 
