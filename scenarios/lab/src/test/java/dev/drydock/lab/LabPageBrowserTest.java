@@ -153,8 +153,8 @@ class LabPageBrowserTest {
     void settingsComeFirstAndARunShowsItsFirstTrialWhileItGoesOn() throws Exception {
         await("document.querySelector('.cm-unfold')");
 
-        assertThat(text("about")).contains("How long is a group");
-        assertThat(text("editor")).doesNotContain("How long is a group");
+        assertThat(text("about")).contains("go without a leader");
+        assertThat(text("editor")).doesNotContain("go without a leader");
         assertThat(browser.evaluate("[...document.querySelectorAll('.cm-line')].find(line =>"
                                 + " line.textContent.includes('electionTimeout')).getBoundingClientRect().bottom"
                                 + " < document.getElementById('editor').getBoundingClientRect().bottom")
@@ -165,7 +165,7 @@ class LabPageBrowserTest {
                                 "[...element('edit').children].map(part => part.id + ' ' + part.offsetHeight)"))
                 .isTrue();
         browser.evaluate("document.querySelector('.cm-unfold').click()");
-        assertThat(text("editor")).contains("How long is a group");
+        assertThat(text("editor")).contains("go without a leader");
 
         // So many trials never end here, and the page may ask whether to run them all.
         browser.evaluate("document.querySelector('.cm-content').focus(); document.execCommand('selectAll');"
