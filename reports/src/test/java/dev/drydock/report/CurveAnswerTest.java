@@ -112,7 +112,7 @@ class CurveAnswerTest {
 
         assertThat(answer(sweep)).contains("with `p1`, ", "with `p5`.").doesNotContain("p3");
         assertThat(Answer.to(sweep.run(), Optional.empty()).rest().getFirst())
-                .contains("the answer covers only the highest and lowest of 5 curves at `load: 30%`");
+                .contains("Of the 5 curves, only those with the highest and lowest", "at `load: 30%` are described");
     }
 
     @Test

@@ -119,10 +119,10 @@ record CauseAnswer(
         String what = switch (cause.fate()) {
             case FAILED -> "these failures";
             case UNANSWERED -> "these losses";
-            case REPEATED -> cause.of().noun().equals("message") ? "these repeats" : "these resends";
+            case REPEATED -> cause.of().noun().equals("message") ? "these redeliveries" : "these resends";
             case HAPPENED -> "the number of " + cause.cause().title();
         };
-        return switching(blame.variant(), other.variant()) + what + " from " + amount(cause.amount(), cause)
+        return against(blame.variant(), other.variant()) + what + " dropped from " + amount(cause.amount(), cause)
                 + (cause.share() > 0 ? " of " + cause.of().noun() + "s" : " per trial") + " to "
                 + amount(other.amount(), cause);
     }
@@ -183,7 +183,7 @@ record CauseAnswer(
         String share = delay.share() > 0.5 ? "most" : Math.round(100 * delay.share()) + " %";
         Optional<Delay.Relief> winner = delay.relief().filter(other -> leads(other.variant()));
         String spent = after.isPresent()
-                ? share + (followsItsVariants() ? " of it" : " of the time") + " was spent "
+                ? share + (followsItsVariants() ? " of it" : " of that time") + " was spent "
                 : delay.time().ofOutage()
                         ? (winner.isPresent() ? Quantities.time(delay.nanos()) : share) + " of the "
                                 + delay.outage().measure().phrase() + " was spent "
@@ -191,10 +191,8 @@ record CauseAnswer(
                                 + (winner.isPresent() ? Quantities.time(delay.nanos()) : share + " of their time")
                                 + " ";
         return Stream.concat(
-                Stream.of((after.isPresent() && continues && delay.share() > 0.5
-                                ? "the latter was mostly spent "
-                                : (followsItsVariants() ? "" : where) + spent)
-                        + reason(cause)
+                Stream.of((followsItsVariants() ? "" : where) + spent
++ reason(cause)
                         + delay.aftermath()
                                 .map(rest -> ", and " + Math.round(100 * rest.share()) + " % "
                                         + reason(rest.part().cause()))
@@ -205,7 +203,7 @@ record CauseAnswer(
                         + winner.map(other -> cut(other.variant(), "that", time(other.nanos())))
                                 .orElse("")),
                 delay.relief().filter(any -> winner.isEmpty()).stream()
-                        .map(other -> switching(delay.variant(), other.variant()) + "that time from "
+                        .map(other -> against(delay.variant(), other.variant()) + "that time dropped from "
                                 + Quantities.time(delay.nanos()) + " to " + time(other.nanos())));
     }
 
@@ -245,12 +243,8 @@ record CauseAnswer(
         };
     }
 
-    private String switching(VariantRecord from, VariantRecord to) {
-        return "switching to " + new SettingWords(run).of(to, Variants.changed(from, to)) + " cut ";
-    }
-
     /** Begins a clause about another variant with the settings in which it differs. */
     private String against(VariantRecord from, VariantRecord to) {
-        return "with " + new SettingWords(run).of(to, Variants.changed(from, to)) + ", ";
+        return "with " + new SettingWords(run).of(to, Variants.changed(from, to)) + " instead, ";
     }
 }

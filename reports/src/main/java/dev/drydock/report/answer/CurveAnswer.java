@@ -77,18 +77,18 @@ final class CurveAnswer {
         }
         List<String> details = new ArrayList<>();
         if (many) {
-            details.add("the answer covers only the highest and lowest of " + curves.size() + " curves at "
+            details.add("of the " + curves.size() + " curves, only those with the highest and lowest " + Words.phrase(measure) + " at "
                     + Words.setting(
                             axis.name(),
                             axis.written(described
                                     .getFirst()
                                     .at(common.orElseThrow())
                                     .orElseThrow()
-                                    .variant())));
+                                    .variant())) + " are described");
         }
         crossing().ifPresent((many ? details : clauses)::add);
         new AxisLabels(axis).together(run).ifPresent(clauses::add);
-        details.addAll(KeyEffects.clauses(run, measure, axis.rest()));
+        details.addAll(KeyEffects.clauses(run, measure, axis.rest(), true));
         clauses.addAll(new SweepAnswer(run, measure).gaps(true));
         boolean single = run.variants().stream().allMatch(variant -> variant.trialsDone() == 1);
         Curve last = flatLast(described).getLast();
@@ -215,13 +215,13 @@ final class CurveAnswer {
                 one.crossing(other, pairs)
                         .ifPresent(step -> crossings.add((pairs == 1
                                         ? "the curves"
-                                        : "the curves with " + name(one) + " and with " + name(other))
+                                        : "the curves for " + name(one) + " and for " + name(other))
                                 + " cross between " + place(step.getFirst()) + " and " + place(step.getLast())));
             }
         }
         return crossings.stream()
                 .findFirst()
-                .map(found -> found + (crossings.size() == 1 ? "" : ", among other crossings"));
+                .map(found -> found + (crossings.size() == 1 ? "" : ", and other curves cross too"));
     }
 
     /**

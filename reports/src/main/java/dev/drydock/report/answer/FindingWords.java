@@ -1,5 +1,6 @@
 package dev.drydock.report.answer;
 
+import java.util.stream.Stream;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Measure;
@@ -68,7 +69,7 @@ record FindingWords(Question question, Selection chosen) {
                 said(
                         finding,
                         diskLoss(finding.found(Explanation.LostWrites.class))
-                                + " before the violation, so this is not evidence of a protocol bug");
+                                + ", so the violation does not imply a protocol bug");
             case NO_STEADY_STATE ->
                 List.of(
                         continues(finding) && !where(finding).isEmpty()
@@ -284,10 +285,7 @@ record FindingWords(Question question, Selection chosen) {
         Explanation.Value value = finding.found(Explanation.Value.class);
         Statement values = statement(finding);
         String first = Words.sentence((value.successesOnly() ? "excluding failures, " : "") + values.clause());
-        String about = question.run().variants().size() == 1 ? "" : "for the " + Words.phrase(value.measure()) + ", ";
-        return values.details().isEmpty()
-                ? List.of(first)
-                : List.of(first, Words.sentence(about + String.join("; ", values.details())));
+        return Stream.concat(Stream.of(first), values.details().stream().map(Words::sentence)).toList();
     }
 
     private List<String> bottleneck(Finding finding) {
@@ -321,7 +319,7 @@ record FindingWords(Question question, Selection chosen) {
     private static String diskLoss(Explanation.LostWrites lost) {
         DiskLoss loss = lost.loss();
         return String.format(
-                Locale.ROOT, "in trial %d, %s (at %.1f s)", lost.trial().number(), loss.what(), loss.nanos() / 1e9);
+                Locale.ROOT, "%s at %.1f s in trial %d", loss.what(), loss.nanos() / 1e9, lost.trial().number());
     }
 
     private static String behind(Explanation.LostWrites lost) {

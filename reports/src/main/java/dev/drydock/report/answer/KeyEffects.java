@@ -22,8 +22,13 @@ import java.util.TreeMap;
 final class KeyEffects {
     private KeyEffects() {}
 
-    /** Returns a clause for each kind of these keys that has no proven effect. */
-    static List<String> clauses(RunRecord run, Measure measure, List<String> swept) {
+    /**
+     * Returns a clause for each kind of these keys that has no proven effect.
+     *
+     * @param alone false if the clauses continue a sentence that names the measure
+     */
+    static List<String> clauses(RunRecord run, Measure measure, List<String> swept, boolean alone) {
+String what = Words.phrase(measure);
         Map<Effect.Kind, List<String>> keys = new TreeMap<>();
         List<String> changingLosses = new ArrayList<>();
         String advice = "";
@@ -59,22 +64,22 @@ final class KeyEffects {
             boolean one = names.size() == 1;
             String losses = names.stream().anyMatch(changingLosses::contains) ? ", but changed the loss rate" : "";
             switch (entry.getKey()) {
-                case NONE -> clauses.add(which + " made no difference");
+                case NONE -> clauses.add(which + " made no difference" + (alone ? " to the " + what : ""));
                 case WITHIN_MARGIN ->
-                    clauses.add(which + " had no significant effect"
+                    clauses.add(which + " had no significant effect" + (alone ? " on the " + what : "")
                             + (losses.isEmpty() ? " (within " + Quantities.percent(Margin.SHARE) + ")" : losses));
                 case UNDECIDED -> {
                     // The sentence has just listed the values of the only key.
                     String question = ofPair && swept.size() == 1
-                            ? "rank the variants"
-                            : "tell whether " + which + (one ? " matters" : " matter");
+                            ? "rank the variants by " + what
+                            : "tell whether " + which + (one ? " affects the " : " affect the ") + what;
                     List<String> losing =
                             names.stream().filter(changingLosses::contains).toList();
                     String open = losing.isEmpty()
                             ? "there are too few trials to " + question
                             : ListText.of(losing, "and") + " changed the loss rate, but "
                                     + (one ? "its effect" : "the effect of " + which)
-                                    + " on this measure needs more trials";
+                                    + " on the " + what + " needs more trials";
                     clauses.add(open + " (try " + advice + ")");
                 }
                 case CHANGES -> {}
@@ -101,7 +106,7 @@ final class KeyEffects {
                 .toList();
         return groups.stream().allMatch(group -> group.size() == 2) || values.contains("")
                 ? ""
-                : " to tell " + Words.setting("", values.getFirst()) + " from " + Words.setting("", values.getLast());
+                : " to separate " + Words.setting("", values.getFirst()) + " from " + Words.setting("", values.getLast());
     }
 
     /** Returns the sets of variants that differ in this key alone. */

@@ -1,5 +1,6 @@
 package dev.drydock.report.answer;
 
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
@@ -60,9 +61,9 @@ final class SweepAnswer {
                     + MeasureWords.clause(only.variants().getFirst(), only.summary(), false));
         } else if (!results.isEmpty()) {
             clauses.add(values(results));
-            List<String> effects = KeyEffects.clauses(run, measure, VariantNames.keys(run));
             Effect.Kind strongest = KeyEffects.strongest(run, measure);
-            (strongest.compareTo(Effect.Kind.UNDECIDED) < 0 ? clauses : details).addAll(effects);
+            boolean apart = strongest.compareTo(Effect.Kind.UNDECIDED) >= 0;
+            (apart ? details : clauses).addAll(KeyEffects.clauses(run, measure, VariantNames.keys(run), apart));
             if (strongest == Effect.Kind.UNDECIDED) {
                 clauses.add("the difference may be due to chance");
             }
@@ -193,9 +194,9 @@ final class SweepAnswer {
         if (sometimes.isEmpty() && exceptions.isPresent()) {
             return event + " in " + always.size() + " of " + all + " variants, but not with " + exceptions.get();
         }
-        words.sufficient(always).ifPresent(settings -> details.add("the result was 100 % with " + settings));
+        words.sufficient(always).ifPresent(settings -> details.add(event + " in every trial with " + settings));
         return event + " in " + always.size() + " of " + all + " variants"
-                + (sometimes.isEmpty() ? "" : ", and in some trials of " + sometimes.size() + " more");
+                + (sometimes.isEmpty() ? "" : ", and only sometimes in " + CountText.of(sometimes.size(), "other"));
     }
 
     private String among(List<VariantRecord> some) {

@@ -23,7 +23,7 @@ public final class LivenessAnswer {
                 : group + " recovered in " + recovered.size() + " of " + all + " cases"
                         + new SettingWords(run)
                                 .sufficient(recovered)
-                                .map(settings -> "; it always recovered with " + settings + ".")
+                                .map(settings -> ". It always recovered with " + settings + ".")
                                 .orElse(".");
     }
 }

@@ -63,7 +63,7 @@ public final class CauseWords {
     public static String title(CauseSummary cause) {
         boolean ofQueue = cause.measure().endsWith(QueueMeasures.REDELIVERED)
                 || cause.measure().endsWith(QueueMeasures.DUPLICATES);
-        return (cause.fate() == Fate.REPEATED && !ofQueue ? "resends of " : "")
+        return (cause.fate() == Fate.REPEATED && !ofQueue ? "resent: " : "")
                 + cause.cause().title();
     }
 

@@ -76,7 +76,7 @@ public record HotMachineWords(HotMachine found, boolean stated) {
     }
 
     private String name() {
-        return found.machine().map(name -> "machine " + name).orElse("the busiest machine in each trial");
+        return found.machine().map(name -> "machine " + name).orElse("the busiest machine");
     }
 
     private String hot() {

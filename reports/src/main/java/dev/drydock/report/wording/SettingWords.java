@@ -126,7 +126,7 @@ public final class SettingWords {
                 keys.add(text(List.of(new Setting(key, values))));
             }
         }
-        return keys.isEmpty() ? Optional.empty() : Optional.of(String.join(", and with ", keys));
+        return keys.isEmpty() ? Optional.empty() : Optional.of(String.join(", and also with ", keys));
     }
 
     private long count(Predicate<VariantRecord> which) {
@@ -150,7 +150,7 @@ public final class SettingWords {
             return "the default settings";
         }
         return settings.stream()
-                .map(each -> ListText.of(
+                .map(each -> (settings.size() > 1 && each.values().size() == 2 ? "either " : "") + ListText.of(
                         IntStream.range(0, each.values().size())
                                 .mapToObj(i -> name(
                                         each.key(),

@@ -103,9 +103,9 @@ class IncidentsTest {
         assertThat(Answer.to(run, Optional.empty()).rest())
                 .as("that the cure removes the cause")
                 .anyMatch(sentence -> sentence.matches(
-                        Pattern.quote("Switching to "
+                        Pattern.quote("With "
                                         + new SettingWords(run)
-                                                .of(List.of(run.variants().getLast()))) + " cut .* from .*"));
+                                                .of(List.of(run.variants().getLast()))) + " instead, .* dropped from .*"));
         assertThat(run.variants().stream()
                         .flatMap(variant -> variant.trials().stream())
                         .mapToLong(TrialRecord::events)

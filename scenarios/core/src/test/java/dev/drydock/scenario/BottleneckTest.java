@@ -45,7 +45,7 @@ class BottleneckTest {
         assertThat(trial.bottlenecks()).singleElement().satisfies(found -> {
             assertThat(found.tier()).isEqualTo("store");
             assertThat(found.load())
-                    .isEqualTo("`store` gets 102/s (60/s from web, 42/s from admin) and can serve 100/s");
+                    .isEqualTo("`store` has a load of 102/s (60/s from web, 42/s from admin) and a capacity of 100/s");
             assertThat(found.excess()).isCloseTo(2 / 102.0, within(1e-9));
             assertThat(found.affected()).containsExactly("web", "admin", "store");
         });
@@ -103,8 +103,8 @@ class BottleneckTest {
             50  | s2 gets 50 % of the work   | work: 10ms, fanOut: { count: 2 }, servers: { groups: [ { count: 1 }, { count: 1, speed: 0.5 } ] }, balancer: { policy: jsq }
             100 | s2 gets 50 %               | work: 10ms, servers: { groups: [ { count: 1, speed: 4 }, { count: 1, speed: 0.5 } ] }, RANDOM
             125 | s1 gets 80 %               | work: 10ms, servers: { groups: [ { count: 1, weight: 4 }, { count: 1 } ] }, balancer: { policy: weighted-random }
-            100 | and can serve 100/s        | work: 10ms, caller: { timeout: 1m }, RANDOM
-            150 | and can serve 150/s        | work: 10ms, servers: { count: 2, faults: [ { at: 0s, slow: s1, factor: 2 } ] }, balancer: { policy: jsq }
+            100 | and a capacity of 100/s        | work: 10ms, caller: { timeout: 1m }, RANDOM
+            150 | and a capacity of 150/s        | work: 10ms, servers: { count: 2, faults: [ { at: 0s, slow: s1, factor: 2 } ] }, balancer: { policy: jsq }
             """)
     void theCapacityOfAServiceIsItsNarrowestLimit(double capacity, String reason, String service) {
         String scenario = """
@@ -123,7 +123,7 @@ class BottleneckTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            300 | can serve 300/s                 | rabbitmq: { prefetch: 1 }
+            300 | a capacity of 300/s                 | rabbitmq: { prefetch: 1 }
             150 | a prefetch of 1                 | rabbitmq: { prefetch: 1 }, latency: 5ms
             100 | one consumer gets 100 %         | rabbitmq: { single-active-consumer: true }
             200 | one consumer gets 50 % of the messages from 2 partitions | kafka: { partitions: 2 }
@@ -317,7 +317,7 @@ class BottleneckTest {
                 """);
 
         assertThat(trial.bottlenecks()).singleElement().satisfies(found -> {
-            assertThat(found.load()).isEqualTo("`web` gets 200/s, of which s4 gets 25 % (50/s) and can serve 20/s");
+            assertThat(found.load()).isEqualTo("`web` has a load of 200/s; s4 has 25 % of it (50/s) and a capacity of 20/s");
             assertThat(found.excess()).isCloseTo((10 + 30) / 200.0, within(1e-9));
         });
     }
@@ -347,7 +347,7 @@ class BottleneckTest {
         assertThat(trial.bottlenecks())
                 .singleElement()
                 .satisfies(found ->
-                        assertThat(found.load()).matches("`store` gets 1\\d\\d/s from web and can serve 100/s"));
+                        assertThat(found.load()).matches("`store` has a load of 1\\d\\d/s from web and a capacity of 100/s"));
     }
 
     @Test

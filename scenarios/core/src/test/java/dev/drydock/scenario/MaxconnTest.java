@@ -84,7 +84,7 @@ class MaxconnTest {
         assertThat(of(record, "errors")).isCloseTo(0.39, within(0.02));
         assertThat(of(record, "sojourn.max")).isBetween(290e6, 300e6);
         assertThat(cause(record).key()).isEqualTo("balancer.maxconn");
-        assertThat(cause(record).reason()).startsWith("queueTimeout ran out in the balancer's queue");
+        assertThat(cause(record).reason()).startsWith("they hit queueTimeout in the balancer's queue");
     }
 
     /** With nginx 1.22.1, a request that finds no server below {@code max_conns} fails at once. */

@@ -209,7 +209,7 @@ class MessageCausesTest {
     @CsvSource(delimiter = '|', textBlock = """
         type: classic                    | on every attempt                     | 0
         type: quorum, version: 4.3       | on every attempt                     | 0
-        type: quorum, delivery-limit: 2  | repeatedly, up to the delivery-limit | 2
+        type: quorum, delivery-limit: 2  | until they hit the delivery-limit | 2
         """)
     void aJobThatOutlastsTheTimeoutIsSaidToRepeat(String queue, String words, double deadLetters) {
         TrialRecord trial = trial("""

@@ -28,7 +28,7 @@ class OverloadWarningTest {
     @CsvSource({"'', ''", "'caller: { timeout: 1s }', ''", "'', 'caller: { timeout: 1s }'"})
     void namesTheTierWithItsLoadAndItsCapacity(String web, String store) {
         assertThat(warnings(web, store, ""))
-                .containsExactly("services.store is overloaded: `store` gets 140/s from web and can serve 125/s.");
+                .containsExactly("services.store is overloaded: `store` has a load of 140/s from web and a capacity of 125/s.");
     }
 
     @ParameterizedTest
@@ -51,6 +51,6 @@ class OverloadWarningTest {
         assertThat(warnings("", "", "sweep: { services.store.work: [20ms, 10ms, 40ms] }"))
                 .singleElement()
                 .asString()
-                .contains("in every variant: at best, `store` gets 140/s from web and can serve 100/s");
+                .contains("in every variant: at best, `store` has a load of 140/s from web and a capacity of 100/s");
     }
 }

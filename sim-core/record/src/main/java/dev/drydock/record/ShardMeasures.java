@@ -123,7 +123,7 @@ public final class ShardMeasures {
                                     imbalance(),
                                     title + ", imbalance",
                                     max() + " divided by the mean of the running machines; 1 is even.")
-                            .phrased("imbalance in the " + phrase())
+                            .phrased((this == LEADERS ? "leader" : phrase()) + " imbalance")
                             .stated("the busiest machine had %s times the average " + phrase())
                             .ranked(this == LOAD ? rank : 0));
         }

@@ -181,7 +181,7 @@ class HeadlineTest {
                         + service("300/s", servers + "balancer: { policy: [random, round-robin] }"));
 
         assertThat(swept.answer())
-                .endsWith("s1 gets 50 % (150/s) and can serve 100/s. The system never reached a steady state.");
+                .endsWith("s1 has 50 % of it (150/s) and a capacity of 100/s. The system never reached a steady state.");
         assertThat(swept.text()).contains("each 2 trials of 5 s to 10 s", " s ↑");
         assertThat(compared.answer()).contains("never reached a steady state").doesNotContain("lowest");
         assertThat(compared.text()).doesNotContain("p = ", "1 ★");
@@ -257,7 +257,7 @@ class HeadlineTest {
                 .startsWith("The p99 write latency was 20.0 ms with `latency: 5ms` and 200 ms with `latency: 50ms`.");
         assertThat(run.cause().key()).isEqualTo("network.latency");
         assertThat(run.why())
-                .contains("`maxPending` made no difference.", "Switching to `latency: 5ms` cut ", "to 10.0 ms.");
+                .contains("`maxPending` made no difference.", "With `latency: 5ms` instead, ", "to 10.0 ms.");
     }
 
     @Test

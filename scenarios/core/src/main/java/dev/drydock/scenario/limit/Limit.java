@@ -78,13 +78,13 @@ public enum Limit {
     @ShownIf("before `version: 4.3`, a quorum queue redelivers messages that have reached `consumer_timeout`")
     CONSUMER_TIMEOUT_ONCE_A_MINUTE(
             QUEUES,
-            "`consumer_timeout` is checked once a minute, as in RabbitMQ 4.2. With `version: 4.3`, a quorum queue takes messages back on time.",
+            "`consumer_timeout` is checked once a minute, as in RabbitMQ 4.2. With `version: 4.3`, quorum queues enforce it exactly.",
             RabbitMqConditions::timesOutInQuorumQueue),
 
     @ShownIf("before `version: 4.3`, any queue redelivers messages that have reached `consumer_timeout`")
     CHANNEL_REOPENS(
             QUEUES,
-            "After `consumer_timeout`, a simulated consumer drops its messages and reconnects. The plain Java client handles them and gets no more.",
+            "After `consumer_timeout`, a simulated consumer drops its messages and reconnects. The real Java client finishes them, then stops consuming.",
             RabbitMqConditions::closesChannels),
 
     @ShownIf("from `version: 4.3` on, a quorum queue redelivers messages that have reached `consumer_timeout`")
@@ -96,7 +96,7 @@ public enum Limit {
     @ShownIf("failing handlers make dead letters in a quorum queue with `requeue`")
     NACK_NOT_COUNTED(
             QUEUES,
-            "Every failure counts towards `delivery-limit` here. With `version: 4.3` and `nack: true`, as in Spring, the message keeps returning.",
+            "Every failure counts towards `delivery-limit` here. With `version: 4.3` and `nack: true`, which Spring uses, the message is redelivered forever.",
             RabbitMqConditions::reachesDeliveryLimit),
 
     @ShownIf("before `version: 4.3`, consumers return poison to a quorum queue that has no `delivery-limit`")

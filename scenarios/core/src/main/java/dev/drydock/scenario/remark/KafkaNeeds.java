@@ -96,8 +96,8 @@ final class KafkaNeeds extends BrokerNeeds {
         return Optional.of(new Remark(
                 service.serversKey(),
                 "has consumers that get no Kafka partition"
-                        + (assignor ? ", because the assignor range assigns each topic separately" : ""),
-                cure + ", unless the others are meant to stand by"));
+                        + (assignor ? ", because the range assignor assigns each topic separately" : ""),
+                cure + ", unless you want standby consumers"));
     }
 
     @Override

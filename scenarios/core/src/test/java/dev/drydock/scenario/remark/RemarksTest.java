@@ -54,8 +54,8 @@ class RemarksTest {
         assertThat(remarks(topics(assignors + ", queues.feeds.consumers.work: [1ms, 2ms]")))
                 .singleElement()
                 .hasToString("queues.feeds.consumers has consumers that get no Kafka partition, because"
-                        + " the assignor range assigns each topic separately (with assignor = range); set assignor to"
-                        + " roundrobin, unless the others are meant to stand by.");
+                        + " the range assignor assigns each topic separately (with assignor = range); set assignor to"
+                        + " roundrobin, unless you want standby consumers.");
         assertThat(remarks(topics(assignors + ", queues.feeds.consumers.count: [2, 7]")))
                 .extracting(Remark::toString)
                 .satisfiesExactly(

@@ -163,14 +163,14 @@ class OwnCausesTest {
         assertThat(told(run("sweep={gate.locked: [0, 47, 40]}")))
                 .contains(
                         "at `47`. With `locked: 47`, visitors failed because =the gate was locked.",
-                        "Switching to `locked: 0` cut these failures from 4.70 % of visitors to 0.");
+                        "With `locked: 0` instead, these failures dropped from 4.70 % of visitors to 0.");
     }
 
     @Test
     void aVariantThatOnlyTradesOneCauseForAnotherIsNoCure() throws IOException {
         assertThat(told(run("sweep={gate: {shut: {locked: 50}, open: {locked: 0, full: 48}}}")))
                 .contains("with `shut`. With `gate: shut`, visitors failed because")
-                .doesNotContain("Switching to");
+                .doesNotContain(" dropped from ");
     }
 
     private static RunRecord faults(String sweep) {
@@ -200,8 +200,8 @@ class OwnCausesTest {
     void anotherFaultThatLosesRequestsInItsOwnWayIsNoCure() {
         assertThat(told(faults("frozen: [ { at: 5s, pause: s2 } ]")))
                 .contains("frozen server")
-                .doesNotContain("Switching to");
-        assertThat(told(faults("none: []"))).contains("Switching to `faults: none` cut");
+                .doesNotContain(" dropped from ");
+        assertThat(told(faults("none: []"))).contains("With `faults: none` instead,");
     }
 
     @Test
@@ -227,8 +227,8 @@ class OwnCausesTest {
         RunRecord shorter = ScenarioRun.of(new ScenarioText("x.yaml", scenario.formatted("pause")))
                 .run();
 
-        assertThat(told(another)).doesNotContain("Switching to");
-        assertThat(told(shorter)).contains("Switching to `servers: other` cut");
+        assertThat(told(another)).doesNotContain(" dropped from ");
+        assertThat(told(shorter)).contains("With `servers: other` instead,");
     }
 
     @Test
@@ -277,7 +277,7 @@ class OwnCausesTest {
                         new ScenarioText("x.yaml", scenario + "  queues.jobs.poison.at: [[3s, 4s], []]"))
                 .run();
 
-        assertThat(told(moved)).doesNotContain("Switching to");
+        assertThat(told(moved)).doesNotContain(" dropped from ");
         assertThat(starred(moved)).doesNotContain("errors", "deadLetters");
         assertThat(starred(cured)).contains("errors", "deadLetters");
     }
@@ -291,8 +291,8 @@ class OwnCausesTest {
 
     @Test
     void aSmallDifferenceOrOneOfFewEventsIsNoCure() throws IOException {
-        assertThat(told(run("sweep={gate.locked: [40, 30]}"))).doesNotContain("Switching to");
-        assertThat(told(run("sweep={gate.locked: [3, 0]}\nmeasure.trials=1"))).doesNotContain("Switching to");
+        assertThat(told(run("sweep={gate.locked: [40, 30]}"))).doesNotContain(" dropped from ");
+        assertThat(told(run("sweep={gate.locked: [3, 0]}\nmeasure.trials=1"))).doesNotContain(" dropped from ");
     }
 
     @Test
@@ -306,8 +306,8 @@ class OwnCausesTest {
                 sweep={services.api.servers.count: [3, 30]}
                 measure.confidence=""";
 
-        assertThat(told(run(crowded + "80%"))).contains("Switching to `count: 30` cut");
-        assertThat(told(run(crowded + "99.9%"))).contains("because").doesNotContain("Switching to");
+        assertThat(told(run(crowded + "80%"))).contains("With `count: 30` instead,");
+        assertThat(told(run(crowded + "99.9%"))).contains("because").doesNotContain(" dropped from ");
     }
 
     @Test

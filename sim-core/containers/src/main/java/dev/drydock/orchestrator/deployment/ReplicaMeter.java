@@ -225,7 +225,7 @@ final class ReplicaMeter implements RouteListener, MachineObserver {
                                 Measures.DEGRADED_LONGEST,
                                 "Degraded, longest",
                                 "Longest period with fewer replicas serving than wanted, in the same time as serving.min.")
-                        .phrased("longest time with missing replicas"),
+                        .phrased("longest replica shortage"),
                 Measure.count(
                                 Measures.REPLICAS,
                                 "Replicas",

@@ -63,7 +63,7 @@ public enum GroupKind implements CauseKind {
     HANDOVER(
             "handover",
             "operations during handovers|handover",
-            "the leadership or the members changed on request|waiting for a handover and the clients' retries",
+            "the leadership or the members changed on request|waiting for a leadership handover and client retries",
             "workload.timeout: {timeout}"),
     LAGGING_TARGET(
             "lagging-target",
@@ -78,7 +78,7 @@ public enum GroupKind implements CauseKind {
     FIRST_ANSWER(
             "first-answer",
             "operations behind the backlog|getting the first reply",
-            "the backlog of an outage came first|waiting behind the backlog for the first reply",
+            "the backlog of an outage came first|waiting for the first reply",
             ""),
     AVOIDED(
             "node-avoided",
@@ -182,17 +182,17 @@ public enum GroupKind implements CauseKind {
     SLOW_PROCESSOR(
             "slow-processor",
             "operations at slowed CPUs|slowed CPUs",
-            "a fault slowed the CPU|waiting for the CPU, which was slowed",
+            "a fault slowed the CPU|waiting because a fault slowed the CPU",
             "faults: slow"),
     SLOW_DISK(
             "slow-disk",
             "operations at slowed disks|slowed disks",
-            "a fault slowed the disk|waiting for the disk, which was slowed",
+            "a fault slowed the disk|waiting because a fault slowed the disk",
             "faults: slowDisk"),
     SLOW_NETWORK(
             "slow-network",
             "operations in a slowed network|slowed network",
-            "a fault slowed the network|in the network, which was slowed",
+            "a fault slowed the network|waiting because a fault slowed the network",
             "faults: slower"),
     PROCESSOR(
             "processor",
@@ -229,7 +229,7 @@ public enum GroupKind implements CauseKind {
     CLIENT_NETWORK(
             "client-network",
             "operations in the network|network to the client",
-            "the response was still in flight|in transit between client and node",
+            "the response was still in flight|on client round trips",
             ""),
     UNCONTROLLED(
             "uncontrolled",

@@ -83,7 +83,7 @@ public enum MessageKind implements CauseKind {
     PRELOADED("the consumers began with a backlog of {count}, at {time} each", ""),
     MOSTLY_CALLS(", mostly in calls to {callees:service}", "calls"),
     UNCONSUMED("the queue has no consumers", "consumers"),
-    SPEEDS("; the slowest consumer is {factor} times slower", ""),
+    SPEEDS("; consumer speeds differ {factor}-fold", ""),
     CALLS_FAILED("calls to {callees:service} failed", "calls"),
     FAILED_IN("calls failed in {callee}", ""),
     CALLEE_DOWN("{callee} was down", ""),
@@ -97,7 +97,7 @@ public enum MessageKind implements CauseKind {
     PARKED("; parked in `{queue}`", ""),
 
     // Details of Kafka.
-    ONE_EACH(", and there were too few partitions for more consumers", ""),
+    ONE_EACH(", and the partition count limited scaling", ""),
     REFUSED_SETTING("the broker lets no consumer join: its {bound} is {limit}", "{key}: {time}"),
     LONG_BACK_OFF(
             "consumers backed off beyond the {interval} `maxPollInterval`, so retries started over", "backOff: {time}"),
@@ -131,8 +131,8 @@ public enum MessageKind implements CauseKind {
     DELAYED_RETRY(", and each retry is delayed", "delayed-retry-min: {time}"),
     AT_HEAD(", which ends only at the head of the queue", "expiration"),
     PREFETCHED_TOO_LONG("messages waited at their consumer beyond the `consumer_timeout` of {time}", ""),
-    RUNS_AGAIN("jobs of up to {longest} timed out{how often}", "consumer_timeout: {time}"),
-    UP_TO_LIMIT(" repeatedly, up to the `delivery-limit`", ""),
+    RUNS_AGAIN("jobs lasting up to {longest} timed out{how often}", "consumer_timeout: {time}"),
+    UP_TO_LIMIT(" until they hit the `delivery-limit`", ""),
     FOR_EVER(" on every attempt", ""),
     NACK_UNCOUNTED(", and RabbitMQ 4.3 does not count nacks towards `delivery-limit`", "nack: true"),
     RETURNS(", and a {type} queue requeued it forever", "delivery-limit: not set"),

@@ -59,7 +59,7 @@ public enum ReplicaKind implements CauseKind {
     PROBES_QUEUED(
             "probes-queued",
             "overloaded",
-            "were overloaded, and their checks waited behind requests",
+            "were overloaded, and their health checks queued behind requests",
             "{check}.queued"),
     PROBES_PAUSED("probes-paused", "paused", "failed their checks during pauses", "{check}"),
     PROBES_THROTTLED(

@@ -95,7 +95,7 @@ public enum RequestKind implements CauseKind {
     KEEPALIVE("keepalive-{part}", "broken connections {part:alt}", "{keepalive or TCP} gave up {part}", ""),
     NO_ROOM("no-room-{part}", "rejections {part:alt}", "there was no room {part}", ""),
     ADMISSION("admission-{part}", "requests shed {part:alt}", "they were shed {part}", ""),
-    QUEUE_TIMEOUT("queue-timeout-{part}", "timeouts {part:alt}", "`queueTimeout` ran out {part}", ""),
+    QUEUE_TIMEOUT("queue-timeout-{part}", "timeouts {part:alt}", "they hit `queueTimeout` {part}", ""),
     NO_WAITING("queue-timeout-{part}", "rejections {part:alt}", "`queueTimeout` allows no wait {part}", ""),
     NO_QUEUE("queue-timeout-{part}", "rejections {part:alt}", "`max_conns` allows no wait {part}", ""),
     HEDGE("hedge-{part}", "hedges {part:alt}", "they were hedged while {part}", ""),
@@ -212,7 +212,7 @@ public enum RequestKind implements CauseKind {
     PAUSING(
             "{service}-pausing",
             "pausing servers of {service}|at pausing servers of {service}",
-            "waiting because of pauses on {servers:server} in `{service}`",
+            "waiting out pauses on {servers:server} in `{service}`",
             "servers.pauses"),
     SLOWED(
             "{service}-slowed",
@@ -311,7 +311,7 @@ public enum RequestKind implements CauseKind {
     BETWEEN_EJECTIONS(", before or between ejections", "health.outliers"),
     NEVER_EJECTED(", without causing an ejection", "health.outliers"),
     LISTED(", which stayed listed {until}", ""),
-    RENEWED(", which stayed listed since each new {registry} leader reset the `{key}`", ""),
+    RENEWED(", which stayed listed: each new {registry} leader reset the `{key}`", ""),
     OVERDUE(", which stayed listed while {registry} was leaderless or unreachable", "balancer.health"),
 
     // Why no server was chosen.
@@ -324,7 +324,7 @@ public enum RequestKind implements CauseKind {
 
     // Why the caller did not make up for it.
     NO_TIMEOUT(", with no `caller.timeout`", ""),
-    SAME_SERVER("; retries went there too", ""),
+    SAME_SERVER("; retries hit the same server", ""),
     ADDED_LOAD("; retries of `{service}` added to that load", ""),
     NO_BUDGET("; `retries.budget` was used up", ""),
     TOO_MANY_RETRIES("; `retries.atOnce` allowed no more retries", ""),

@@ -19,6 +19,9 @@ public final class TermText {
     private static final long MILLISECOND = 1_000_000;
     private static final long SECOND = 1_000_000_000;
 
+    /** Their names could be mistaken for words. */
+private static final List<String> NAMED_BY_USERS = List.of("service", "queue", "workload");
+
     private enum Column {
         NAME,
         TITLE,
@@ -131,15 +134,16 @@ public final class TermText {
                 column == Column.NAME && !form.equals("exact")
                         ? term.text().toLowerCase(Locale.ROOT).replace('_', '-')
                         : term.text();
-            case Term.SOME -> things(term, form);
+            case Term.SOME -> things(term, column, form);
             case Term.PERCENT -> range(term, column) + (column == Column.KEY ? "%" : " %");
             default -> range(term, column) + (form.isEmpty() ? "" : " " + counted(term, form));
         };
     }
 
-    /** Returns {@code s2}, or with an adjective {@code the crashed server s2}; without names, {@code a server} or {@code 2 to 4 servers}. */
-    private static String things(Term term, String noun) {
-        List<String> names = term.arguments().stream().map(Term::text).toList();
+    /** Returns {@code s2}, or with an adjective {@code the crashed server s2}; without names, {@code a server} or {@code 2–4 servers}. */
+    private static String things(Term term, Column column, String noun) {
+String mark = column == Column.MARKED && NAMED_BY_USERS.contains(noun) ? "`" : "";
+        List<String> names = term.arguments().stream().map(name -> mark + name.text() + mark).toList();
         if (!names.isEmpty()) {
 
             return (noun.contains(" ") ? "the " + counted(term, noun) + " " : "") + ListText.of(names, "and");
@@ -159,7 +163,7 @@ public final class TermText {
         boolean time = term.kind().equals(Term.NANOS);
         String low = time ? time((long) term.low(), ofKey) : number(term.low(), ofKey);
         String high = time ? time((long) term.high(), ofKey) : number(term.high(), ofKey);
-        return low.equals(high) ? low : low + (ofKey ? ".." : " to ") + high;
+        return low.equals(high) ? low : low + (ofKey ? ".." : time ? " to " : "–") + high;
     }
 
     private static String time(long nanos, boolean ofKey) {

@@ -36,7 +36,7 @@ class CauseMergerTest {
     void differentServersLoseTheirNames() {
         assertThat(merged(crashed("s1"), crashed("s1")).reason()).endsWith("the crashed server s1");
         assertThat(merged(crashed("s1"), crashed("s2"), crashed("s1")).reason()).endsWith("a crashed server");
-        assertThat(merged(crashed("s1", "s2"), crashed("s1")).reason()).endsWith("1 to 2 crashed servers");
+        assertThat(merged(crashed("s1", "s2"), crashed("s1")).reason()).endsWith("1–2 crashed servers");
     }
 
     @Test
@@ -48,7 +48,7 @@ class CauseMergerTest {
 
         assertThat(cause.name()).isEqualTo("timeout-main-db-queue");
         assertThat(cause.title()).isEqualTo("timeouts in the queue of Main_db");
-        assertThat(cause.reason()).endsWith("85 to 97 % busy (replicas)");
+        assertThat(cause.reason()).endsWith("85–97 % busy (replicas)");
     }
 
     @Test

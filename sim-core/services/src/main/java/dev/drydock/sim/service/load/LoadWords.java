@@ -27,16 +27,16 @@ final class LoadWords {
         double all = flows.stream().mapToDouble(Flow::perSecond).sum();
         String offered = rate(all);
         String served = rate(capacity.perSecond());
-        String gets = "`" + tier + (arrives ? "` gets " : "` is asked for ") + offered + sources(bySource);
+        String gets = "`" + tier + (arrives ? "` has a load of " : "` has an offered load of ") + offered + sources(bySource);
         String limit = capacity.limit();
         if (arrives && !capacity.parts().isEmpty()) {
             Capacity.Part weakest = capacity.parts().getFirst();
             offered = rate(all * weakest.share());
             served = rate(weakest.perSecond());
-            gets += ", of which " + weakest.server() + " gets " + percent(weakest.share()) + " (" + offered + ")";
+            gets += "; " + weakest.server() + " has " + percent(weakest.share()) + " of it (" + offered + ")";
             limit = "";
         }
-        return gets + " and can serve " + (capacity.exact() ? "" : "at most ") + served
+        return gets + " and a capacity of " + (capacity.exact() ? "" : "at most ") + served
                 + (limit.isEmpty() ? "" : " (" + limit + ")")
                 + (offered.equals(served) ? ", with nothing to spare" : "");
     }
