@@ -15,15 +15,16 @@ import picocli.CommandLine.Spec;
         header = "Print a completion script for bash, zsh or fish.",
         description = {
             "",
-            "Completes commands, options and files, and the names of ready-made scenarios, policies and measures."
+            "The script completes commands, options and file names. It also completes the names of"
+                    + " ready-made scenarios, policies and measures."
         },
         exitCodeList = {Exit.SUCCESS},
         footer = {
-            "  # enable it in the current shell",
+            "  # enable completion in the current shell",
             "  source <(drydock completion bash)",
             "  source <(drydock completion zsh)",
             "  drydock completion fish | source",
-            "  # enable it in every new shell",
+            "  # enable completion in every new shell",
             "  drydock completion bash > ~/.local/share/bash-completion/completions/drydock",
             "  drydock completion fish > ~/.config/fish/completions/drydock.fish",
             "  echo 'source <(drydock completion zsh)' >> ~/.zshrc"

@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "  # list everything except measures",
             "  drydock list",
-            "  # scenarios that show a symptom",
+            "  # find scenarios that show a symptom",
             "  drydock list consumers keep rebalancing",
             "  # list all symptoms, with links to public incident reports",
             "  drydock list symptoms --sources --full",
@@ -46,9 +46,9 @@ import picocli.CommandLine.Spec;
             "  drydock list scenarios",
             "  # list the measures you can use in expectations",
             "  drydock list measures",
-            "  # policies, with the paper or program that each comes from",
+            "  # list the policies and their sources",
             "  drydock list policies --sources",
-            "  # one policy, with its options and their defaults",
+            "  # show a policy's options and their defaults",
             "  drydock list policy power-of-d",
             "  drydock list placements best-fit"
         })
@@ -90,9 +90,9 @@ final class ListCommand implements Callable<Integer> {
             paramLabel = "WHAT",
             defaultValue = "all",
             completionCandidates = Kinds.class,
-            description = "What to list: symptoms, scenarios, protocols, policies, policy, placements, leader-policies,"
-                    + " orchestrators, topologies, measures or all. Anything else is used to search the"
-                    + " ready-made scenarios. Default: all.")
+            description = "What to list: symptoms, scenarios, protocols, policies, policy, placements,"
+                    + " leader-policies, orchestrators, topologies, measures or all. Any other word is treated"
+                    + " as a search term for finding ready-made scenarios. Default: all.")
     private String first;
 
     @Parameters(
@@ -101,13 +101,14 @@ final class ListCommand implements Callable<Integer> {
             paramLabel = "NAME",
             completionCandidates = Names.Described.class,
             description =
-                    "With policy, placements or leader-policies, the name of a policy to show in detail. Otherwise,"
-                            + " additional search terms.")
+                    "Name of the policy to describe when WHAT is 'policy', 'placements' or"
+                    + " 'leader-policies'. When you search for scenarios, any extra words are used as search"
+                    + " terms.")
     private List<String> more = new ArrayList<>();
 
     @Option(
             names = "--sources",
-            description = "Show the paper, program or report that each policy or incident comes from.")
+            description = "Cite the paper, program or report on which each policy or incident is based.")
     private boolean sources;
 
     @Mixin

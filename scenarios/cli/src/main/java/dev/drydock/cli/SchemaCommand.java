@@ -39,8 +39,8 @@ final class SchemaCommand implements Callable<Integer> {
             arity = "0..1",
             paramLabel = "COMMAND",
             completionCandidates = OutputSchemas.Commands.class,
-            description = "Command whose --json output to describe, such as run. If omitted, prints the schema for"
-                    + " scenario files.")
+            description = "Print the schema for the JSON output of this command (for example, 'run'). If you omit"
+                    + " the command, the schema for scenario files is printed.")
     private String command;
 
     @Mixin

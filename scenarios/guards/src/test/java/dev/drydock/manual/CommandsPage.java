@@ -24,15 +24,17 @@ final class CommandsPage {
         List<CommandLine> commands = below(drydock).toList();
         Markdown page = new Markdown("Commands");
         page.paragraph("""
-                This page lists every command with its options; `drydock help COMMAND` prints the same in a terminal. All
-                commands also take `--help`, `--version` and `--full`. They share the same [exit
-                statuses](results.md#exit-status), so these are listed below only where a command has more to say.""");
+                This page lists every command and its options. To see the same information in a terminal, run
+                `drydock help COMMAND`. All commands also accept `--help`, `--version` and `--full`. The standard
+                [exit statuses](results.md#exit-status) are listed below only where they have a specific meaning
+                for a command.""");
         page.paragraph("""
-                In a terminal, a result is shortened to fit the screen and ends with its answer; `--full` shows all of it. A
-                pipe or a file gets everything, and lines are wrapped there only if `COLUMNS` is set. Data is never
-                shortened: `--json`, `schema`, `completion`, the model from `calibrate`, `validate --print` and the events
-                from `replay`. Neither are errors, help, `play` sessions or `bench` results, which appear as they are
-                measured.""");
+                In a terminal, results are shortened to fit the screen, and the conclusion is printed last. Use
+                `--full` to see the complete output. Output sent to a pipe or a file is always complete, and is
+                wrapped only if `COLUMNS` is set. Machine-readable output is never shortened. This applies to
+                `--json`, `schema`, `completion` and `validate --print`, as well as to calibrated models and
+                replayed events. Error messages, help, `play` sessions and `bench` results are also always shown
+                in full.""");
         page.table(
                 List.of("command", "what it does"),
                 commands.stream()

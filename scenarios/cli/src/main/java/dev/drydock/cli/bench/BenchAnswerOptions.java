@@ -17,7 +17,7 @@ final class BenchAnswerOptions {
             names = "--margin",
             paramLabel = "SHARE",
             converter = Margin.class,
-            description = "Ignore differences smaller than this. Default: 3%%.")
+            description = "Ignore differences smaller than this percentage. Default: 3%%.")
     private Double margin;
 
     @Option(
@@ -30,15 +30,16 @@ final class BenchAnswerOptions {
             paramLabel = "TIME",
             converter = DurationConverter.class,
             description =
-                    "Approximate time limit, including builds, such as 20m. The budget is spent on benchmarks that"
-                            + " are still undecided, starting with those that look slower.")
+                    "Approximate time limit, such as 20m. The limit includes build time. Drydock spends the"
+                    + " available time on benchmarks that have no clear result yet, starting with suspected"
+                    + " slowdowns.")
     private Duration budget;
 
     @Option(
             names = "--shard",
             paramLabel = "I/N",
             converter = BenchShard.class,
-            description = "Split the benchmarks across N runners and compare only shard I.")
+            description = "Split the benchmarks into N shards and compare only shard I.")
     private Shard shard = Shard.ALL;
 
     @Option(
@@ -52,7 +53,8 @@ final class BenchAnswerOptions {
 
     @Option(
             names = "--no-profile",
-            description = "Skip the profiling step, which takes a minute and looks for the cause of a slowdown.")
+            description = "Do not run the profiler to find the cause of a slowdown. Profiling takes about a"
+                    + " minute.")
     private boolean withoutProfile;
 
     double margin() {

@@ -34,20 +34,22 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "bench",
         preprocessor = BenchArguments.class,
-        header = "Run JMH benchmarks, and separate slowdowns from noise.",
+        header = "Run JMH benchmarks and detect performance regressions.",
         description = {
             "",
-            "With --against, both builds run at the same time and alternate in 20 ms turns, so background load"
-                    + " affects them equally. Each benchmark is reported as 'no difference', 'slower', 'faster'"
-                    + " or 'unclear'. A comparison takes one to three minutes. Without --against, JMH runs as"
-                    + " usual.",
+            "Use --against to compare your build with a baseline. The two builds take turns running"
+                    + " for 20 ms each, so background load affects them equally. Each benchmark is reported as"
+                    + " 'no difference', 'slower', 'faster' or 'unclear'. A comparison takes one to three"
+                    + " minutes. Without --against, JMH runs as usual.",
             "",
-            "Standard JMH flags, such as -p size=10,1000, -t 4, -prof gc and -jvmArgs \"-Xmx1g\", work as usual. In"
-                    + " a comparison, -f sets the maximum number of process pairs (default: 40), -i the number of"
-                    + " turns per pair (default: 100), and -r the length of a turn (default: 20ms)."
+            "Standard JMH flags, such as -p size=10,1000, -t 4, -prof gc and -jvmArgs \"-Xmx1g\","
+                    + " work as usual. Three flags have a different meaning when you compare builds. The -f"
+                    + " flag sets the maximum number of JVM forks for each build (default: 40). The -i flag"
+                    + " sets how many turns each fork takes (default: 100). The -r flag sets the length of"
+                    + " each turn (default: 20ms)."
         },
         exitCodeList = {
-            "0:no difference, or faster",
+            "0:performance is unchanged or has improved",
             "1:a benchmark got slower or failed, or its counts changed",
             "3:nothing was compared, or a build failed",
             "130:stopped by Ctrl-C (143 for SIGTERM); results so far are printed"
@@ -63,9 +65,9 @@ import picocli.CommandLine.Spec;
             "  drydock bench --against main --shard 2/4 --budget 20m",
             "  # benchmark a whole scenario",
             "  drydock bench leader-partition --against main",
-            "  # which commit made it slower?",
+            "  # find the commit that caused a slowdown",
             "  drydock bench --history results.jsonl",
-            "  # plain JMH",
+            "  # run JMH without comparing builds",
             "  drydock bench --jar new.jar -wi 5 -i 5 -f 1 -prof gc"
         })
 public final class BenchCommand implements Callable<Integer> {
@@ -82,30 +84,31 @@ public final class BenchCommand implements Callable<Integer> {
             arity = "0..*",
             paramLabel = "PATTERN",
             completionCandidates = Names.Scenarios.class,
-            description = "Regular expressions that match benchmark names. You can also give scenario files or names"
-                    + " of ready-made scenarios. Default: all benchmarks.")
+            description = "Regular expressions that match benchmark names. You can also specify scenario files or"
+                    + " names of ready-made scenarios. Default: all benchmarks.")
     private List<String> patterns = new ArrayList<>();
 
     @Option(
             names = "--jar",
             paramLabel = "JAR",
-            description = "Jar with the benchmarks to measure, or a folder of jars. Default: built from the current"
-                    + " checkout.")
+            description = "Jar with the benchmarks to measure, or a folder of jars. By default, the jar is built"
+                    + " from the current checkout.")
     private Path jar;
 
     @Option(
             names = "--against",
             paramLabel = "BASELINE",
             completionCandidates = Names.OnlyFiles.class,
-            description = "Baseline to compare against: a jar, a commit, a branch, or a file written by --save. The"
-                    + " ten most recently built commits are cached in ~/.cache/drydock.")
+            description = "Baseline to compare against: a jar, a commit, a branch, or a file written by --save."
+                    + " The ten most recent builds are cached in ~/.cache/drydock.")
     private String against;
 
     @Option(
             names = "--build",
             paramLabel = "COMMAND",
             description =
-                    "Shell command that builds a checkout. Default: derived from its pom.xml, mvnw or" + " gradlew.")
+                    "Shell command that builds a checkout. By default, the command is chosen based on"
+                    + " whether the checkout contains pom.xml, mvnw or gradlew.")
     private String build;
 
     @Mixin
@@ -124,8 +127,8 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--history",
             paramLabel = "FILE",
-            description = "Read a FILE written by --save and find the builds that made benchmarks slower or faster,"
-                    + " without measuring anything. Also writes an HTML page with charts.")
+            description = "Analyze a file written by --save to find the builds in which performance changed. No"
+                    + " benchmarks are run. An HTML page with charts is also generated.")
     private Path history;
 
     @Option(

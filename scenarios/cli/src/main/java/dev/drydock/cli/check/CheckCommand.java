@@ -39,19 +39,22 @@ import picocli.CommandLine.Spec;
         header = "Check a recorded history for linearizability or isolation.",
         description = {
             "",
-            "Reads operations in Jepsen's format, such as {:process 0, :type :invoke, :f :cas, :value [1 3]}, either"
-                    + " one per line or in a single vector. Jepsen logs and Porcupine-style operations are also"
-                    + " accepted. An :ok operation took effect between its invocation and its completion. An"
-                    + " :info or unfinished operation may take effect at any later time, or never. A :fail"
-                    + " operation had no effect. A successful read of nil means that the object had no value"
-                    + " (unlike in Knossos, where it matches any value).",
+            "Reads operations in Jepsen's format, such as {:process 0, :type :invoke, :f :cas,"
+                    + " :value [1 3]}. The operations can be listed one per line or in a single vector. Jepsen"
+                    + " logs and Porcupine-style operations are also accepted. The type ':ok' means that the"
+                    + " operation took effect between its invocation and its completion. If an operation is"
+                    + " unfinished or has the type ':info', it may take effect at any time after it starts, or"
+                    + " not at all. The type ':fail' means that the operation had no effect. A successful read"
+                    + " that returns 'nil' means that the object had no value. By contrast, the Knossos"
+                    + " checker treats 'nil' as matching any value.",
             "",
             "If the history is not linearizable, the output explains why and lists the conflicting operations with"
                     + " their line numbers.",
             "",
-            "Transactions, such as :value [[:r 1 [2]] [:append 1 3]] or [[:r :x 1] [:w :y 2]], are checked against"
-                    + " isolation levels. The output shows the strongest level consistent with the history, and"
-                    + " the anomaly that rules out the next stronger one."
+            "In a transaction, the ':value' field contains a list of operations, such as [[:r 1"
+                    + " [2]] [:append 1 3]] or [[:r :x 1] [:w :y 2]]. For transactions, the output shows the"
+                    + " strongest isolation level that the history satisfies. The output also shows the"
+                    + " anomaly that rules out a stronger level."
         },
         exitCodeList = {
             "0:the history is linearizable, or satisfies the isolation level",
@@ -63,11 +66,11 @@ import picocli.CommandLine.Spec;
         footer = {
             "  # check a single register, or one per key if operations have keys",
             "  drydock check history.edn",
-            "  # registers that hold 0 before the first write",
+            "  # assume that registers hold 0 before the first write",
             "  drydock check history.edn --initial 0",
             "  # treat a failed compare-and-set as proof that the value differed",
             "  drydock check etcd.log --failed-cas observed",
-            "  # a lock instead of a register",
+            "  # check a lock instead of a register",
             "  drydock check history.edn --model mutex",
             "  # check database transactions",
             "  drydock check history.edn --consistency snapshot-isolation",
@@ -83,17 +86,18 @@ public final class CheckCommand implements Callable<Integer>, StopsImmediately {
 
     @Parameters(
             paramLabel = "HISTORY",
-            description = "History file (optionally gzipped), Jepsen store folder, or - for standard input.")
+            description = "History file (optionally gzipped), Jepsen store folder, or '-' for standard input.")
     private String file = "-";
 
     @Option(
             names = "--model",
             completionCandidates = Names.Models.class,
             paramLabel = "MODEL",
-            description = "Type of object: register, cas-register, kv (one register per key), multi-register, mutex,"
-                    + " queue, set, counter, string (get, put and append), or a model from a plug-in."
-                    + " Default: string if there is an append; kv if the operations have keys (:key, or"
-                    + " :value [key value]); otherwise cas-register.")
+            description = "Type of object: register, cas-register, kv (one register per key), multi-register,"
+                    + " mutex, queue, set, counter, string (get, put and append), or a model from a plug-in."
+                    + " If the history contains an append operation, the default is 'string'. Otherwise, the"
+                    + " default is 'kv' if the operations have keys and 'cas-register' if they do not. An"
+                    + " operation can specify its key in a ':key' field or in the form ':value [key value]'.")
     private String model;
 
     @Option(
@@ -104,8 +108,8 @@ public final class CheckCommand implements Callable<Integer>, StopsImmediately {
             description = "Required isolation level: read-uncommitted, read-committed, snapshot-isolation"
                     + " (PostgreSQL's repeatable read), serializable or strict-serializable. You can also use"
                     + " strong-session-snapshot-isolation, strong-snapshot-isolation or"
-                    + " strong-session-serializable. This level determines the exit status. Default:"
-                    + " strict-serializable.")
+                    + " strong-session-serializable. The exit status indicates whether the history satisfies"
+                    + " the required level. Default: strict-serializable.")
     private IsolationLevel consistency;
 
     @Option(
@@ -126,33 +130,35 @@ public final class CheckCommand implements Callable<Integer>, StopsImmediately {
             completionCandidates = Names.Readings.class,
             paramLabel = "READING",
             converter = CheckConverters.Reading.class,
-            description = "How to interpret a failed compare-and-set. With 'observed', it shows that the object held"
-                    + " a different value, unless :error gives another reason. With 'ignored', it is skipped, as"
-                    + " in Knossos. With 'either', it counts as observed only if :error reports a mismatch, such"
-                    + " as :precondition-failed; a note tells you if this affects the verdict. Default: 'either',"
-                    + " or 'observed' for the history.edn in a run folder.")
+            description = "How to interpret a failed compare-and-set. In 'observed' mode, a failure means that"
+                    + " the object did not hold the expected value, unless the ':error' field gives another"
+                    + " reason. In 'ignored' mode, the operation is skipped, which matches the behavior of"
+                    + " Knossos. In 'either' mode, the operation is skipped unless its ':error' field reports"
+                    + " a mismatch, such as ':precondition-failed'. A note is printed if skipping these"
+                    + " operations affects the verdict. The default is 'observed' for the history.edn file in"
+                    + " a run folder, and 'either' for all other files.")
     private FailedCas failedCas;
 
     @Option(
             names = "--ignore-missing-keys",
             description =
-                    "Ignore operations that failed because the key did not exist, as Knossos does. By default, they"
-                            + " count as reads of nil.")
+                    "Ignore operations that failed because the key did not exist, as Knossos does. By"
+                    + " default, these operations are treated as reads that returned 'nil'.")
     private boolean ignoreMissingKeys;
 
     @Option(
             names = "--initial",
             paramLabel = "VALUE",
-            description = "Value of an object before its first write. Default: nil (no value); sets start empty and"
-                    + " counters start at 0.")
+            description = "Value of an object before its first write. By default, sets start empty, counters"
+                    + " start at 0, and other objects have no value ('nil').")
     private String initial;
 
     @Option(
             names = "--html",
             paramLabel = "FILE",
             description =
-                    "Also write an HTML timeline of all client operations and faults. For transactions, it includes"
-                            + " a diagram of each anomaly.")
+                    "Also write an HTML timeline of all client operations and faults. For transactions, the"
+                    + " page includes a diagram of each anomaly.")
     private Path page;
 
     @Option(names = "--json", description = "Print the result as JSON.")

@@ -25,11 +25,12 @@ import picocli.CommandLine.Spec;
         header = "Create a new protocol, policy or graded lab from a template.",
         description = {
             "",
-            "For a protocol or policy, this creates a Maven project with a small working example, tests and a"
-                    + " scenario. Build it with mvn package and load it with --plugin.",
+            "For a protocol or policy, this command creates a Maven project with a small working"
+                    + " example, tests and a scenario. Build the project with 'mvn package', then load the"
+                    + " resulting jar with --plugin.",
             "",
-            "For a lab, it creates the handout and the checks that drydock grade runs. Two labs are available: raft"
-                    + " (Java) and broadcast (any language)."
+            "For a lab, the command creates a student handout and a set of checks for 'drydock"
+                    + " grade'. Two labs are available: 'raft' (in Java) and 'broadcast' (in any language)."
         },
         exitCodeList = {Exit.SUCCESS},
         footer = {
@@ -55,13 +56,16 @@ public final class NewCommand implements Callable<Integer> {
     @Parameters(
             index = "1",
             paramLabel = "NAME",
-            description = "Name to use in scenario files, such as chain-replication, or the name of the lab.")
+            description = "Name of the new protocol or policy, such as 'chain-replication'. You will use this"
+                    + " name in scenario files. To create a lab, specify 'raft' or 'broadcast'.")
     private String name;
 
-    @Option(names = "--package", paramLabel = "PACKAGE", description = "Java package. Default: NAME without hyphens.")
+    @Option(names = "--package", paramLabel = "PACKAGE", description =
+                    "Java package for the generated code. Default: the NAME argument with its hyphens"
+                    + " removed.")
     private String ofPackage;
 
-    @Option(names = "--out", paramLabel = "DIR", description = "Folder to create. Default: NAME.")
+    @Option(names = "--out", paramLabel = "DIR", description = "Folder to create. Defaults to the value of NAME.")
     private Path out;
 
     @Spec

@@ -17,7 +17,8 @@ final class BoundOptions {
     @Option(
             names = "--writes",
             paramLabel = "N",
-            description = "Maximum number of writes. They are named w1, w2 and so on, and can go to any node.")
+            description = "Maximum number of writes. The writes are named w1, w2 and so on. Each write can be"
+                    + " sent to any node.")
     private String writes;
 
     @Option(names = "--reads", paramLabel = "N", description = "Maximum number of reads.")
@@ -32,34 +33,36 @@ final class BoundOptions {
     @Option(
             names = "--cas",
             paramLabel = "N",
-            description = "Maximum number of compare-and-sets. Their expected values can come from other requests.")
+            description = "Maximum number of compare-and-set operations. An operation's expected value can be a"
+                    + " value written by another request.")
     private String cas;
 
-    @Option(names = "--keys", paramLabel = "N", description = "Number of keys that requests choose from, up to 3.")
+    @Option(names = "--keys", paramLabel = "N", description = "Number of distinct keys used in requests (at most 3).")
     private String keys;
 
     @Option(
             names = "--timeouts",
             paramLabel = "N",
-            description = "Maximum number of timeouts, including heartbeats, or 'any'.")
+            description = "Maximum number of timeouts, including heartbeats. Use 'any' for no limit.")
     private String timeouts;
 
     @Option(
             names = {"--terms", "--ballots"},
             paramLabel = "N",
-            description = "Maximum term or ballot round, or 'any'.")
+            description = "Highest term or ballot number allowed. Use 'any' for no limit.")
     private String terms;
 
     @Option(
             names = "--crashes",
             paramLabel = "N",
-            description = "Maximum number of crashes, or 'any'. Crashed nodes restart.")
+            description = "Maximum number of crashes. Use 'any' for no limit. Nodes restart after they crash.")
     private String crashes;
 
     @Option(
             names = "--slow-disks",
             negatable = true,
-            description = "Make each disk write a separate step, so a node can crash before it completes.")
+            description = "Make each disk write a separate step, so that a node can crash before the write"
+                    + " completes.")
     private Boolean slowDisks;
 
     @Option(
@@ -68,10 +71,12 @@ final class BoundOptions {
             description = "Maximum number of crashes that truncate a node's journal.")
     private String corruptions;
 
-    @Option(names = "--duplicates", paramLabel = "N", description = "Maximum number of duplicated messages, or 'any'.")
+    @Option(names = "--duplicates", paramLabel = "N", description =
+                    "Maximum number of duplicated messages. Use 'any' for no limit.")
     private String duplicates;
 
-    @Option(names = "--retries", paramLabel = "N", description = "Maximum number of client retries, or 'any'.")
+    @Option(names = "--retries", paramLabel = "N", description =
+                    "Maximum number of client retries. Use 'any' for no limit.")
     private String retries;
 
     @Option(
@@ -83,7 +88,7 @@ final class BoundOptions {
     @Option(
             names = "--spares",
             paramLabel = "N",
-            description = "Number of spare nodes that can join the group, up to 3.")
+            description = "Number of spare nodes that can join the group (at most 3).")
     private String spares;
 
     @Option(
@@ -99,39 +104,41 @@ final class BoundOptions {
                     "Drop messages only when the sender or receiver crashes. The default depends on the protocol.")
     private Boolean lossless;
 
-    @Option(names = "--depth", paramLabel = "N", description = "Limit schedules to this many steps.")
+    @Option(names = "--depth", paramLabel = "N", description = "Maximum number of steps in a schedule.")
     private String depth;
 
     @Option(
             names = "--fold",
             negatable = true,
-            description = "Merge states that differ only in node names, if the nodes are symmetric. Default: on,"
-                    + " except for two-phase-commit.")
+            description = "Merge states that differ only in node names, if the nodes are symmetric. Enabled by"
+                    + " default for every protocol except 'two-phase-commit'.")
     private Boolean fold;
 
     @Option(
             names = "--prune",
             negatable = true,
             description =
-                    "Discard messages that can no longer have any effect. Default: on, except for two-phase-commit.")
+                    "Discard messages that can no longer have any effect. Enabled by default for every"
+                    + " protocol except 'two-phase-commit'.")
     private Boolean prune;
 
     @Option(
             names = "--progress",
             negatable = true,
-            description = "Check that a new write is possible from every state. Default: on.")
+            description = "Check that the cluster can always recover and complete a new write. Default: on.")
     private Boolean progress;
 
     @Option(
             names = "--skip-idle-deliveries",
             negatable = true,
-            description = "Skip deliveries that would change nothing. Default: on, unless --no-prune is given.")
+            description = "Skip message deliveries that would have no effect. Default: on, unless --no-prune is"
+                    + " given.")
     private Boolean skipIdleDeliveries;
 
     @Option(
             names = "--skip-idle-inputs",
             negatable = true,
-            description = "Skip timeouts and requests that would change nothing. Default: on.")
+            description = "Skip timeouts and requests that would have no effect. Default: on.")
     private Boolean skipIdleInputs;
 
     @Option(
@@ -149,25 +156,28 @@ final class BoundOptions {
     @Option(
             names = "--forget-journals",
             negatable = true,
-            description = "Omit journals from the state once no more crashes can occur. Default: on.")
+            description = "Once no more crashes can occur, ignore the nodes' journals when comparing states."
+                    + " Default: on.")
     private Boolean forgetJournals;
 
     @Option(
             names = "--clients-in-order",
             negatable = true,
-            description = "Submit writes in order, w1 before w2. Default: on.")
+            description = "Submit writes in numerical order (w1, then w2, and so on). Default: on.")
     private Boolean clientsInOrder;
 
     @Option(
             names = "--no-reductions",
-            description = "Turn off --fold, --prune and the six options above, to count states as TLC does.")
+            description = "Turn off --fold, --prune, --forget-journals, --clients-in-order and all --skip-*"
+                    + " options. States are then counted the same way as in the TLC model checker.")
     private boolean noReductions;
 
     @Option(
             names = "--law-memory",
             negatable = true,
-            description = "Treat the history that invariants keep as part of each state."
-                    + " Required for invariants to pass. Default: on.")
+            description = "Track the history that is needed to check some invariants. States with different"
+                    + " histories are counted separately. With --no-law-memory, invariants that depend on"
+                    + " earlier events are reported as 'not checked'. Default: on.")
     private Boolean lawMemory;
 
     private String given(Bound bound) {

@@ -44,32 +44,37 @@ import picocli.CommandLine.Spec;
 /** Searches the schedules of a protocol for one that breaks a law. */
 @Command(
         name = "explore",
-        header = "Search all schedules of a small cluster for invariant violations.",
+        header = "Search all possible executions of a small cluster for invariant violations.",
         description = {
             "",
-            "Tries every ordering of message deliveries, losses, duplicates, timeouts, crashes, writes and reads"
-                    + " within the given bounds. Invariants must always hold, goals must be reachable, and a new"
-                    + " write must be possible from every state (not checked with --writes 0). Each bound limits"
-                    + " how often an event can occur in a single schedule.",
+            "Tries every ordering of message deliveries, losses, duplicates, timeouts, crashes,"
+                    + " writes and reads within the given bounds. Each ordering is called a schedule. The"
+                    + " search checks that the invariants always hold and that every goal is reachable. Unless"
+                    + " you pass '--writes 0', the search also checks that the cluster can always recover and"
+                    + " complete a new write. Each bound limits how many times a type of event can occur in a"
+                    + " single schedule.",
             "",
-            "If you give no bounds, the search starts with one write, one read and one crash, and widens the bounds"
-                    + " until time runs out. In between, it tries random and stress schedules. Each set of bounds"
-                    + " is called a world. If you give a bound, a search flag or --goal, only one world is"
-                    + " searched, with the protocol's defaults for the remaining bounds. The exceptions are"
-                    + " --members, --spares, --ordered and --lossless, which do not turn widening off.",
+            "If you do not specify any bounds, the search starts with one write, one read and one"
+                    + " crash. The bounds are then widened step by step until the time limit is reached."
+                    + " Between steps, Drydock also tries random schedules (see --random and --stress). The"
+                    + " output refers to each set of bounds as a 'world'. If you specify a bound, a goal or a"
+                    + " search option such as --slow-disks, the bounds stay fixed. The protocol's defaults are"
+                    + " used for any bounds you omit. You can use --members, --spares, --ordered and"
+                    + " --lossless without disabling automatic widening.",
             "",
-            "For each violation, the shortest script that reproduces it is printed; you can open it with drydock"
-                    + " play. Bugs that take many steps to trigger are found faster with --random, which does not"
-                    + " check goals.",
+            "Drydock prints the shortest script that reproduces each violation. You can step"
+                    + " through the script with 'drydock play'. If a bug takes many steps to trigger, --random"
+                    + " usually finds it faster. A random search does not check goals.",
             "",
-            "External libraries and programs require --random. Each schedule is then a short trial with random"
-                    + " faults, and a violation is printed as a scenario file."
+            "To test an external library or program, you must use --random. In that case, Drydock"
+                    + " runs short trials with random faults. If a trial fails, Drydock prints a scenario that"
+                    + " reproduces the problem."
         },
         exitCodeList = {
             "0:no violation was found in any completed search or random schedule",
             "1:an invariant was violated, the protocol threw an exception or got stuck, or a goal is unreachable",
-            "3:undecided: the search did not finish, had nothing to check, or found a violation only with frozen"
-                    + " clocks",
+            "3:undecided: the search did not finish, there was nothing to check, or the violation"
+                    + " occurs only if clocks do not advance",
             "130:stopped by Ctrl-C (143 for SIGTERM); results so far are printed"
         },
         footer = {
@@ -86,9 +91,9 @@ import picocli.CommandLine.Spec;
             "  drydock explore mine --plugin mine.jar --crashes 1 --slow-disks",
             "  # find the shortest path to a state",
             "  drydock explore raft --goal 'n2 leader and n1 has w1'",
-            "  # long schedules with every kind of fault",
+            "  # try long schedules with every kind of fault",
             "  drydock explore raft --members 5 --random --time 1m",
-            "  # a node that was written for Maelstrom",
+            "  # test a program that was written for Maelstrom",
             "  drydock explore program run=./raft.py --random --allow-programs"
         })
 public final class ExploreCommand implements Callable<Integer> {
@@ -98,30 +103,34 @@ public final class ExploreCommand implements Callable<Integer> {
             index = "0",
             paramLabel = "PROTOCOL",
             completionCandidates = Names.Searchable.class,
-            description = "Name of a built-in or plug-in protocol, or the two-phase-commit example.")
+            description = "Name of a built-in or plug-in protocol. To try a small example, use"
+                    + " 'two-phase-commit'.")
     private String protocol;
 
     @Parameters(
             index = "1..*",
             paramLabel = "OPTION",
-            description = "Protocol options in script syntax, such as preVote=false, mistake=NAME or laws=raft.")
+            description = "Options for the protocol, such as 'preVote=false', 'mistake=NAME' or 'laws=raft'.")
     private List<String> options = new ArrayList<>();
 
     @Option(
             names = "--plugin",
             paramLabel = "JAR",
-            description = "Load protocols from this jar, Java file, or folder of classes or sources; may be repeated.")
+            description = "Load protocols from a plug-in; may be repeated. The path can be a jar, a Java file, or"
+                    + " a folder containing classes or source files.")
     private List<Path> plugins = new ArrayList<>();
 
     @Option(
             names = ProgramProvider.CONSENT,
-            description = "Allow the 'program' protocol to execute its run= command with your user's permissions.")
+            description = "Allow the 'program' protocol to execute the command specified in its 'run' option. The"
+                    + " command runs with your permissions.")
     private boolean allowsPrograms;
 
     @Option(
             names = GuestWorld.WORKLOAD,
             paramLabel = "KIND",
-            description = "Workload to run against a library or program, such as broadcast. Default: lin-kv.")
+            description = "Workload (such as 'broadcast') to use when testing an external library or program."
+                    + " Default: lin-kv.")
     private String workload;
 
     @Mixin
@@ -130,8 +139,8 @@ public final class ExploreCommand implements Callable<Integer> {
     @Option(
             names = "--widen",
             negatable = true,
-            description = "Keep the given bounds fixed and widen the others until time runs out. Default: on, or off"
-                    + " if you set a bound.")
+            description = "Keep widening the bounds until the time limit is reached. Any bounds that you specify"
+                    + " stay fixed. Widening is on by default unless you specify a bound.")
     private Boolean widen;
 
     @Option(
@@ -148,8 +157,8 @@ public final class ExploreCommand implements Callable<Integer> {
 
     @Option(
             names = "--stress",
-            description = "Try only stress schedules, which are long random schedules with several clients sending"
-                    + " requests during the faults. Accepts the same options as --random.")
+            description = "Try only long random schedules in which several clients send requests while faults"
+                    + " occur. This mode accepts the same options as --random.")
     private boolean stress;
 
     @Option(names = "--seed", paramLabel = "N", description = "Seed for random schedules. Default: 1.")
@@ -159,16 +168,18 @@ public final class ExploreCommand implements Callable<Integer> {
             names = "--schedules",
             paramLabel = "N",
             description =
-                    "Number of schedules to try with --random or --stress. Default: 20000 (500 for a library, 20 for"
-                            + " a program), or as many as fit into --time.")
+                    "Number of schedules to try with --random or --stress. The default is 20000 for a"
+                    + " protocol, 500 for an external library and 20 for an external program. If you set"
+                    + " --time instead, the search continues until the time limit is reached.")
     private Long schedules;
 
     @Option(
             names = "--time",
             paramLabel = "DURATION",
             converter = DurationConverter.class,
-            description = "Time limit, such as 30s or 1h. By default, a search with fixed bounds has no limit, and a"
-                    + " widening search takes about 30s (72s with more than three nodes).")
+            description = "Time limit, such as 30s or 1h. By default, a search with fixed bounds has no time"
+                    + " limit. A search that widens its bounds takes about 30 seconds, or 72 seconds if there"
+                    + " are more than three nodes.")
     private Duration time;
 
     @Option(
@@ -187,8 +198,9 @@ public final class ExploreCommand implements Callable<Integer> {
     @Option(
             names = "--save",
             paramLabel = "FILE",
-            description = "Save a script that reproduces the violation, or reaches the first --goal, to this .txt file"
-                    + " (.yaml for a library or program).")
+            description = "Save a script that reproduces the violation. If no violation is found, the script"
+                    + " shows how to reach the first goal you specified. Use a file name that ends in '.txt'."
+                    + " When testing an external library or program, use '.yaml' instead.")
     private Path save;
 
     @Option(names = "--json", description = "Print the result as JSON.")

@@ -40,19 +40,20 @@ public final class ScenarioOptions {
     @Option(
             names = "--plugin",
             paramLabel = "JAR",
-            description = "Load protocols, policies and other providers from a jar, a Java file, or a folder of jars,"
-                    + " classes or sources; may be repeated.")
+            description = "Load a plug-in, such as a protocol or policy; may be repeated. The path can be a jar,"
+                    + " a Java file, or a folder containing jars, classes or source files.")
     private List<Path> plugins = new ArrayList<>();
 
     @Option(
             names = "--model",
             paramLabel = "FILE",
-            description = "Use a model file written by drydock calibrate instead of the scenario's model.")
+            description = "Override the scenario's model with a file created by 'drydock calibrate'.")
     private Path model;
 
     @Option(
             names = ProgramProvider.CONSENT,
-            description = "Allow the scenario to run the program in nodes.program with your user's permissions.")
+            description = "Allow the scenario to run the external program specified in 'nodes.program'. The"
+                    + " program runs with your permissions.")
     private boolean allowsPrograms;
 
     /** Command-line words that change the scenario. */

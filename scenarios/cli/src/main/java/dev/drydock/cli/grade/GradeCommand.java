@@ -53,13 +53,14 @@ import picocli.CommandLine.Spec;
         header = "Grade a student's code and explain every deduction.",
         description = {
             "",
-            "Builds the submission and runs the checks in a rubric. Checks are limited by step count rather than"
-                    + " time, so every run gives the same score. For each failed check, the output shows the"
-                    + " rule, a short script that reproduces the failure, and the command to replay it.",
+            "Builds the submission and runs the checks in a rubric. Each check has a step limit"
+                    + " rather than a time limit, so every run gives the same score. For each failed check,"
+                    + " the output shows which rule was violated. The output also includes a short script that"
+                    + " reproduces the failure and a command to replay the script.",
             "",
-            "The code runs in a child JVM, so an infinite loop, running out of memory or calling System.exit fails"
-                    + " only the current check. The code still runs with your user's permissions. Use a container"
-                    + " to protect against malicious submissions."
+            "The submitted code runs in a separate JVM. If the code hangs, runs out of memory or"
+                    + " calls System.exit, only the current check fails. The code is not sandboxed and runs"
+                    + " with your permissions. Use a container to protect against malicious submissions."
         },
         exitCodeList = {
             "0:full score on all required parts",
@@ -85,41 +86,43 @@ public final class GradeCommand implements Callable<Integer> {
             index = "0",
             arity = "0..1",
             paramLabel = "FOLDER",
-            description = "Folder with the student's submission or, with --each, a folder or zip of all submissions."
-                    + " Default: the current folder.")
+            description = "Folder containing the student's submission. With --each, specify a folder or zip file"
+                    + " that contains all submissions. Default: the current folder.")
     private Path folder = Path.of(".");
 
-    @Option(names = "--points", paramLabel = "FILE", description = "Rubric file. Default: FOLDER/points.yaml.")
+    @Option(names = "--points", paramLabel = "FILE", description =
+                    "Rubric file. Default: points.yaml in the submission folder.")
     private Path pointsFile;
 
     @Option(
             names = "--only",
             paramLabel = "CHECK",
-            description = "Run only this part or check, such as 2 or 2.3, and its prerequisites; may be repeated.")
+            description = "Run only the specified part (such as 2) or check (such as 2.3); may be repeated. Any"
+                    + " prerequisite checks are also run.")
     private List<String> only = new ArrayList<>();
 
     @Option(
             names = "--seed",
             paramLabel = "N",
-            description = "Seed for random schedules and trials, which instructors can keep secret.")
+            description = "Seed for random schedules and trials. Instructors can use a secret seed for grading.")
     private Long seed;
 
     @Option(
             names = "--each",
-            description = "Grade a whole class. Accepts a Canvas, Moodle or Blackboard export, or one folder, zip or"
-                    + " source file per student. Requires --points.")
+            description = "Grade a whole class. Accepts a Canvas, Moodle or Blackboard export. You can also"
+                    + " provide one folder, zip file or source file per student. Requires --points.")
     private boolean each;
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "Output folder for compiled classes, failing scripts and reports. Default: FOLDER/build,"
-                    + " or 'graded' with --each.")
+            description = "Output folder for compiled classes, failing scripts and reports. Default:"
+                    + " FOLDER/build. With --each, the default is a folder named 'graded'.")
     private Path out;
 
     @Option(
             names = ProgramProvider.CONSENT,
-            description = "Allow students' programs to be built and run with your user's permissions.")
+            description = "Allow students' programs to be built and run with your permissions.")
     private boolean allowsPrograms;
 
     @Option(names = "--json", description = "Print the scores as JSON.")
@@ -140,7 +143,7 @@ public final class GradeCommand implements Callable<Integer> {
     @Option(
             names = "--autograder",
             paramLabel = "ZIP",
-            description = "Write a Gradescope autograder zip for this rubric instead of grading.")
+            description = "Package the rubric as a Gradescope autograder (a zip file), without grading anything.")
     private Path autograder;
 
     @Option(names = "--quiet", description = "Do not show progress.")

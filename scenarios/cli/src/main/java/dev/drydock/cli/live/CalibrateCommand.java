@@ -48,12 +48,14 @@ import picocli.CommandLine.Spec;
         header = "Fit a model to the measurements of a live run.",
         description = {
             "",
-            "Fits distributions to the measured times of disk syncs, node steps, container starts, network messages"
-                    + " and requests, and writes a model file. To use the file, set 'model' in a scenario or pass"
-                    + " --model.",
+            "Fits probability distributions to the timings from a live run and writes them to a"
+                    + " model file. The timings cover disk syncs, event handling, container startup, network"
+                    + " messages and requests. To use the model file, set the 'model' key in a scenario or"
+                    + " pass --model.",
             "",
-            "If the run sweeps two or more load levels, the group's processing costs are fitted too. This also works"
-                    + " for a real etcd or ZooKeeper."
+            "If the run includes two or more load levels, Drydock also estimates the processing"
+                    + " costs of the consensus group. These costs can also be estimated for a real etcd or"
+                    + " ZooKeeper cluster."
         },
         exitCodeList = {Exit.SUCCESS},
         footer = {

@@ -58,8 +58,8 @@ import picocli.CommandLine.Spec;
         header = "Repeat the comparison between a live run and its simulation.",
         description = {
             "",
-            "Uses the results stored by drydock live to regenerate comparison.json and the report, for example with"
-                    + " different tolerances."
+            "Regenerates comparison.json and the report from the results that 'drydock live' saved."
+                    + " You can use this command to try different tolerances."
         },
         exitCodeList = {Exit.SUCCESS, "1:a measure is outside its tolerance, or the runs are not comparable"},
         footer = {
@@ -76,20 +76,21 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
     @Option(
             names = "--simulated",
             paramLabel = "DIR",
-            description = "Folder of the simulated run. Default: 'simulated' in the live run's folder.")
+            description = "Folder of the simulated run. Default: the 'simulated' subfolder of the live run.")
     private Path simulated;
 
     @Option(
             names = "--tolerance",
             paramLabel = "NAME=SHARE",
-            description = "Allowed difference for one measure, or for all measures with this suffix, such as"
-                    + " write.p99=20%%, p99=50%% or leaderless=10%%; may be repeated.")
+            description = "Allowed difference between the live and simulated values of a measure, such as"
+                    + " 'write.p99=20%%'; may be repeated. NAME can also be a suffix. For example, 'p99=50%%'"
+                    + " applies to every measure whose name ends in 'p99'.")
     private Map<String, String> tolerances = new LinkedHashMap<>();
 
     @Option(names = "--json", description = "Print the comparison as JSON instead of a table.")
     private boolean json;
 
-    @Option(names = "--quiet", description = "Write the report and print nothing.")
+    @Option(names = "--quiet", description = "Write the report without printing anything.")
     private boolean quiet;
 
     @Spec

@@ -29,29 +29,31 @@ final class FleetOptions {
             names = "--fleet",
             paramLabel = "KIND",
             defaultValue = "docker",
-            description = "Where processes run: ${COMPLETION-CANDIDATES}. With 'local', they run directly on this"
-                    + " machine, without resource limits, and cannot be disconnected from the network. Default:"
-                    + " ${DEFAULT-VALUE}.")
+            description = "Where to run the processes (one of: ${COMPLETION-CANDIDATES}). With 'local', the"
+                    + " processes run directly on this machine. Local processes have no resource limits and"
+                    + " cannot be disconnected from the network. Default: ${DEFAULT-VALUE}.")
     private Kind kind;
 
     @Option(
             names = "--base",
             paramLabel = "IMAGE",
-            description = "Base image with Java 21 or newer. It must already be available to the Docker engine."
-                    + " Default: an image built from the local Java installation.")
+            description = "Base image with Java 21 or newer. The image must already be available to the Docker"
+                    + " engine. Default: an image built from the local Java installation.")
     private String base;
 
     @Option(
             names = "--cpus",
             paramLabel = "N",
-            description = "CPU limit per container in cores, or 0 for no limit; overrides the scenario setting.")
+            description = "CPU limit per container in cores, or 0 for no limit; overrides the value in the"
+                    + " scenario.")
     private Double processors;
 
     @Option(
             names = "--memory",
             paramLabel = "MIB",
             description =
-                    "Memory limit per container in MiB; overrides the scenario setting. Half goes to the Java heap.")
+                    "Memory limit per container in MiB; overrides the value in the scenario. Half of this"
+                    + " memory is used for the Java heap.")
     private Integer memoryMebibytes;
 
     boolean isDocker() {

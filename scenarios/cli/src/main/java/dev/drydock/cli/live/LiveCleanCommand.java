@@ -21,9 +21,10 @@ import picocli.CommandLine.Spec;
         header = "Remove resources left behind by interrupted live runs.",
         description = {
             "",
-            "Removes the containers, volumes, networks and temporary folders of runs whose drydock process has"
-                    + " ended, and lists them. Resources without Drydock's labels are never touched. Runs whose process may still be alive,"
-                    + " here or on another machine, are skipped unless you add --force."
+            "Removes the containers, volumes, networks and temporary folders left by runs that are"
+                    + " no longer active. The output lists what was removed. Resources without Drydock's"
+                    + " labels are never touched. Unless you use --force, a run is skipped if it might still"
+                    + " be active on any machine."
         },
         exitCodeList = {Exit.SUCCESS, "1:a run was skipped because it is in use"},
         footer = {
@@ -41,7 +42,7 @@ final class LiveCleanCommand implements Callable<Integer> {
     @Option(names = "--all", description = "Also remove images; the next run rebuilds them.")
     private boolean all;
 
-    @Option(names = "--force", description = "Also remove runs whose process may still be alive.")
+    @Option(names = "--force", description = "Also remove runs that might still be active.")
     private boolean force;
 
     @Spec

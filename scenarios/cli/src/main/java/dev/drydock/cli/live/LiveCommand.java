@@ -40,18 +40,18 @@ import picocli.CommandLine.Spec;
         header = "Run a scenario in real containers and compare it with the simulation.",
         description = {
             "",
-            "Runs the same scenario file and load as drydock run, but in Docker containers with real processes,"
-                    + " sockets, disks and crashes. It then simulates the scenario and shows whether each measure"
-                    + " is within tolerance."
+            "Runs the scenario in Docker containers, using real processes, sockets, disks and fault"
+                    + " injection. Drydock then simulates the same scenario and shows whether the live and"
+                    + " simulated results agree within the allowed tolerances."
         },
         subcommands = LiveCleanCommand.class,
         customSynopsis = {"drydock live [OPTIONS] SCENARIO", "       drydock live clean [OPTIONS] [RUN]"},
         footer = {
-            "  # a ready-made scenario",
+            "  # run a ready-made scenario",
             "  drydock live raft-leader-kill",
-            "  # five live trials, without a simulation",
+            "  # run five live trials without a simulation",
             "  drydock live my.yaml --trials 5 --no-compare",
-            "  # plain processes on this machine, without Docker",
+            "  # run the processes directly on this machine, without Docker",
             "  drydock live my.yaml --fleet local",
             "  # clean up after interrupted runs",
             "  drydock live clean"
@@ -77,8 +77,9 @@ public final class LiveCommand implements Callable<Integer> {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "Output folder for the results and report. Default: runs/live-SCENARIO-SEED, plus any"
-                    + " changed settings; runs/latest links to the most recent run.")
+            description = "Output folder for the results and report. Default: runs/live-SCENARIO-SEED. If you"
+                    + " override any settings, they are appended to the default folder name. The link"
+                    + " runs/latest points to the most recent run.")
     private Path out;
 
     @Mixin

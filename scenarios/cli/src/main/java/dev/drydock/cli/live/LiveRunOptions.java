@@ -35,14 +35,14 @@ final class LiveRunOptions {
             negatable = true,
             defaultValue = "true",
             fallbackValue = "true",
-            description = "Also run the simulation and compare the results (default).")
+            description = "Also run the simulation and compare the results. Default: on.")
     boolean compare;
 
     @Option(
             names = "--simulated-trials",
             paramLabel = "N",
-            description = "Number of simulated trials. Default: the scenario's trial count,"
-                    + " but at least 8 and at most 20.")
+            description = "Number of simulated trials. Default: the number of trials in the scenario, with a"
+                    + " minimum of 8 and a maximum of 20.")
     Integer simulatedTrials;
 
     @Mixin
@@ -51,15 +51,16 @@ final class LiveRunOptions {
     @Option(
             names = "--system",
             paramLabel = "NAME",
-            description = "Run a real system in place of Drydock's own code: etcd or zookeeper for a group, nginx or"
-                    + " haproxy for a service, or a system from a plug-in.")
+            description = "Run a real system in place of Drydock's own implementation. For a consensus group, use"
+                    + " 'etcd' or 'zookeeper'. For a load-balanced service, use 'nginx' or 'haproxy'. Plug-ins"
+                    + " can add other systems.")
     private String system;
 
     @Option(
             names = "--image",
             paramLabel = "IMAGE",
-            description = "Docker image for --system. It must already be available to the Docker engine. Default: an"
-                    + " image built from the locally installed program.")
+            description = "Docker image for --system. The image must already be available to the Docker engine."
+                    + " Default: an image built from the locally installed program.")
     private String image;
 
     @Option(
@@ -71,13 +72,13 @@ final class LiveRunOptions {
     @Option(names = "--plain", description = "Turn off authentication between nodes.")
     private boolean plain;
 
-    @Option(names = "--spin", description = "Burn CPU for each request's service time instead of sleeping.")
+    @Option(names = "--spin", description = "Simulate request processing with a busy loop instead of sleeping.")
     private boolean spin;
 
     @Option(
             names = "--trace",
-            description = "Record every message, timer and disk write of the first trial in trace.jsonl; this slows"
-                    + " nodes down.")
+            description = "Record every message, timer and disk write of the first trial in trace.jsonl. Tracing"
+                    + " slows the nodes down.")
     private boolean trace;
 
     @Option(
@@ -85,7 +86,8 @@ final class LiveRunOptions {
             negatable = true,
             defaultValue = "true",
             fallbackValue = "true",
-            description = "After each trial, kill all nodes at once, restart them and read every key back (default).")
+            description = "After each trial, kill all nodes at once, restart them and read back every key."
+                    + " Default: on.")
     private boolean proof;
 
     void check() {

@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "maelstrom",
         header = "Test a program that was written for Maelstrom.",
-        description = {"", "Prefix a Maelstrom command with drydock to run the same test in virtual time."},
+        description = {"", "Put 'drydock' in front of a Maelstrom command to run the same test in virtual time."},
         subcommands = {TestCommand.class, ServeCommand.class},
         exitCodeList = {Exit.SUCCESS, Statuses.INVALID_HELP},
         footer = {"  drydock maelstrom test -w echo --bin ./echo --node-count 1 --time-limit 10"})

@@ -5,7 +5,7 @@ import dev.drydock.record.Verdict;
 
 /** Maelstrom's exit statuses. */
 final class Statuses {
-    static final String INVALID_HELP = "254:invalid command line, or a program that cannot run here";
+    static final String INVALID_HELP = "254:the command line is invalid, or the program cannot run on this machine";
     static final String ERROR_HELP = "255:any other error";
 
     private static final int UNDECIDED = 2;

@@ -25,23 +25,24 @@ import picocli.CommandLine.Spec;
         header = "Run a Maelstrom test in virtual time.",
         description = {
             "",
-            "Accepts the same options and returns the same exit statuses as Maelstrom. The test is saved as a"
-                    + " scenario file and then run as with drydock run. The same seed always produces the same"
-                    + " messages. Maelstrom options that have no effect here are accepted with a notice."
+            "Accepts the same options and returns the same exit statuses as Maelstrom. The test is"
+                    + " saved as a scenario file and then run like any other scenario. The same seed always"
+                    + " produces the same messages. If a Maelstrom option has no effect in Drydock, it is"
+                    + " ignored and a notice is printed."
         },
         exitCodeList = {
             "0:the test passed",
             "1:the test failed, or a node crashed or violated the protocol",
-            "2:undecided: nothing failed, but too little was checked",
+            "2:undecided: nothing failed, but there was not enough data to reach a verdict",
             "130:stopped by Ctrl-C (143 for SIGTERM)",
             Statuses.INVALID_HELP,
             Statuses.ERROR_HELP
         },
         footer = {
             "  drydock maelstrom test -w echo --bin ./echo --node-count 1 --time-limit 10",
-            "  # ten trials with partitions",
+            "  # run ten trials with network partitions",
             "  drydock maelstrom test --bin raft.py --nemesis partition --test-count 10",
-            "  # a program with arguments",
+            "  # pass arguments to the program",
             "  drydock maelstrom test -w broadcast --bin java -- -jar node.jar"
         })
 final class TestCommand implements Callable<Integer>, OwnStatuses {
@@ -74,7 +75,8 @@ final class TestCommand implements Callable<Integer>, OwnStatuses {
     @Option(
             names = "--story-time",
             paramLabel = "TIME",
-            description = "Time limit for reducing a failure to a counterexample; 0s skips this step. Default: 30s.")
+            description = "Time limit for reducing a failure to a short counterexample. Use '0s' to skip this"
+                    + " step. Default: 30s.")
     private String storyTime = "30s";
 
     @Spec

@@ -58,18 +58,20 @@ final class TestOptions {
     @Option(
             names = "--bin",
             paramLabel = "FILE",
-            description = "Executable to run for each node (required). It runs with your user's permissions.")
+            description = "Executable to run for each node (required). The program runs with your permissions.")
     Path bin;
 
     @Parameters(
             paramLabel = "ARGUMENT",
-            description = "Arguments for the program. Put -- before them if any start with a dash.")
+            description = "Arguments for the program. If any argument starts with a dash, put '--' before the"
+                    + " first argument.")
     List<String> arguments = new ArrayList<>();
 
     @Option(
             names = "--node-count",
             paramLabel = "N",
-            description = "Number of nodes, numbered from n0. Default: five nodes, n1 to n5.")
+            description = "Number of nodes. The nodes are named n0, n1 and so on. If you omit this option, there"
+                    + " are five nodes, named n1 to n5.")
     Integer nodeCount;
 
     @Option(
@@ -91,7 +93,8 @@ final class TestOptions {
     @Option(
             names = "--concurrency",
             paramLabel = "N",
-            description = "Number of clients; 2n means two per node. Default: 1n, or 2n for lin-kv.")
+            description = "Number of clients. A value such as '2n' means two clients per node. The default is"
+                    + " '2n' for the 'lin-kv' workload and '1n' for all others.")
     private String concurrency;
 
     @Option(names = "--latency", paramLabel = "MILLIS", description = "Mean latency between nodes. Default: 0.")
@@ -127,19 +130,22 @@ final class TestOptions {
     @Option(
             names = "--availability",
             paramLabel = "SHARE",
-            description = "Fraction of requests that must succeed: 0 to 1, or 'total'. Default: no minimum.")
+            description = "Fraction of requests that must succeed, from 0 to 1. Use 'total' to require all"
+                    + " requests to succeed. Default: no minimum.")
     private String availability;
 
     @Option(
             names = "--key-count",
             paramLabel = "N",
-            description = "Number of keys in use at a time. Default: 3 for lin-kv; 10 for kafka and transactions.")
+            description = "Number of keys in use at a time. Default: 3 for the 'lin-kv' workload, and 10 for the"
+                    + " 'kafka' and transaction workloads.")
     private Integer keyCount;
 
     @Option(
             names = "--max-writes-per-key",
             paramLabel = "N",
-            description = "Number of writes before a key is retired, in kafka and transaction workloads. Default: 16.")
+            description = "Maximum number of writes to each key. Applies to the 'kafka' and transaction"
+                    + " workloads. Default: 16.")
     int writesPerKey = WorkloadSpec.WRITES_PER_KEY;
 
     @Option(
@@ -171,7 +177,7 @@ final class TestOptions {
 
     @Option(
             names = "--real-time",
-            description = "Run in real time, as Maelstrom does. Such tests cannot be reproduced from a seed.")
+            description = "Run in real time, as Maelstrom does. Real-time tests cannot be reproduced from a seed.")
     boolean realTime;
 
     /** @throws InputException if a value is invalid */

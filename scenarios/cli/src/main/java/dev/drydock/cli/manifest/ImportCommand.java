@@ -33,10 +33,10 @@ import picocli.CommandLine.Spec;
         header = "Create a scenario from proxy configs, traces, Compose files or manifests.",
         description = {
             "",
-            "Reads HAProxy, nginx and Envoy configurations, traces (OTLP or Jaeger JSON), histograms and logs."
-                    + " Alternatively, reads Compose files, Swarm stacks or Kubernetes manifests. The output"
-                    + " lists which settings were used, guessed or ignored. Multiple Compose files are merged, as"
-                    + " with 'docker compose -f a -f b'."
+            "Reads HAProxy, nginx and Envoy configurations, traces (OTLP or Jaeger JSON),"
+                    + " histograms and logs. The command can also read Compose files, Swarm stacks or"
+                    + " Kubernetes manifests. The output lists which settings were used, guessed or ignored."
+                    + " Multiple Compose files are merged in the same way that Docker Compose merges them."
         },
         exitCodeList = {Exit.SUCCESS},
         footer = {
@@ -81,21 +81,23 @@ public final class ImportCommand implements Callable<Integer> {
             names = "--join",
             paramLabel = "SERVICE=NAME",
             description =
-                    "Map a service to its name in the traces, or to its latency file; may be repeated. By default,"
-                            + " similar names are matched.")
+                    "Specify which measurements belong to a service; may be repeated. NAME is either a"
+                    + " latency file or the name of the service in the traces. By default, services with"
+                    + " similar names are matched automatically.")
     private List<String> joins = new ArrayList<>();
 
     @Option(
             names = "--set",
             paramLabel = "KEY=VALUE",
-            description = "Override a guessed value, such as api.servers.cores=8; may be repeated.")
+            description = "Override a value that Drydock guessed, such as api.servers.cores=8; may be repeated.")
     private List<String> settings = new ArrayList<>();
 
     @Option(
             names = "--only",
             paramLabel = "SERVICE",
             split = ",",
-            description = "Import only these services and those linked to them by calls.")
+            description = "Import only the specified services and any services connected to them in the call"
+                    + " graph.")
     private List<String> only = new ArrayList<>();
 
     @Option(names = "--json", description = "Print the result as JSON.")

@@ -34,19 +34,20 @@ import picocli.CommandLine.Spec;
         header = "Find deployment problems in Compose files, Swarm stacks or Kubernetes manifests.",
         description = {
             "",
-            "Finds problems in otherwise valid files, such as replicas that do not fit, updates that cannot proceed,"
-                    + " quorums in a single zone and flapping autoscalers. If you describe the machines with"
-                    + " --machines or with Node objects in the manifests, replica placement is checked too."
+            "Finds problems that can occur even when the files are valid. Examples include stalled"
+                    + " updates, flapping autoscalers, replicas that do not fit on any machine, and quorums"
+                    + " that depend on a single zone. To check replica placement, use --machines or include"
+                    + " Node objects in the manifests."
         },
-        exitCodeList = {"0:no problem found", "1:errors or warnings found, or no workload to check"},
+        exitCodeList = {"0:no problem found", "1:errors or warnings were found, or the files contain no workloads"},
         footer = {
-            "  # three machines with 4 cores and 8 GiB",
+            "  # assume three machines with 4 cores and 8 GiB each",
             "  drydock lint stack.yml --machines 3,4,8GiB",
-            "  # six machines in three zones",
+            "  # assume six machines in three zones",
             "  drydock lint k8s/*.yaml --machines 6,4,16GiB,3",
-            "  # does 'docker stack deploy' accept it?",
+            "  # check whether 'docker stack deploy' accepts the file",
             "  drydock lint stack.yml --target swarm",
-            "  # in continuous integration",
+            "  # write a JUnit report for CI",
             "  drydock lint compose.yaml --junit lint.xml",
             "  # list all rules with their rationale and sources",
             "  drydock lint --rules"
@@ -58,16 +59,17 @@ public final class LintCommand implements Callable<Integer> {
     @Option(
             names = "--machines",
             paramLabel = "COUNT,CPU,MEMORY[,ZONES]",
-            description = "Machines to run on, as count, cores and memory (3,4,8GiB) or with named properties, such as"
-                    + " 3,cpu=4,labels={disktype=ssd}. Default: the Nodes in the manifests.")
+            description = "Number and size of the machines. For example, '3,4,8GiB' means three machines with 4"
+                    + " cores and 8 GiB each. You can also set properties by name, for example"
+                    + " '3,cpu=4,labels={disktype=ssd}'. Default: the Node objects in the manifests.")
     private String machines = "";
 
     @Option(
             names = "--target",
             paramLabel = "TARGET",
-            description = "Tool to check compatibility with: compose for 'docker compose up', swarm for 'docker stack"
-                    + " deploy', kubernetes for 'kubectl apply'. Anything the tool is known to reject is"
-                    + " reported as an error. For Kubernetes, add --live for a more thorough check.")
+            description = "Check compatibility with a deployment tool: 'compose' (docker compose up), 'swarm'"
+                    + " (docker stack deploy) or 'kubernetes' (kubectl apply). Anything the tool is known to"
+                    + " reject is reported as an error. For Kubernetes, add --live for a more thorough check.")
     private Target target;
 
     @Mixin

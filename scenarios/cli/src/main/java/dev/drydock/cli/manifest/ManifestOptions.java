@@ -14,13 +14,15 @@ public final class ManifestOptions {
             names = "--profile",
             paramLabel = "NAME",
             split = ",",
-            description = "Compose profile to enable, or '*' for all; may be repeated. Default: COMPOSE_PROFILES.")
+            description = "Compose profile to enable, or '*' for all; may be repeated. Default: the value of"
+                    + " COMPOSE_PROFILES.")
     private List<String> profiles = new ArrayList<>();
 
     @Option(
             names = "--env",
             paramLabel = "KEY=VALUE",
-            description = "Set a variable used in the files, overriding Compose's .env file; may be repeated.")
+            description = "Set a variable to substitute in the input files; may be repeated. This option takes"
+                    + " precedence over Compose's .env file.")
     private List<String> variables = new ArrayList<>();
 
     /** Returns the options for reading the files. */

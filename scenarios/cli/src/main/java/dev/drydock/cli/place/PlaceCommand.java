@@ -40,20 +40,24 @@ import picocli.CommandLine.Spec;
         header = "Show where each container would be placed, and why.",
         description = {
             "",
-            "Places the containers from Compose files, Kubernetes manifests or scenarios on empty machines. The"
-                    + " 'swarm' and 'kubernetes' policies follow the rules of those orchestrators. The others"
-                    + " come from research papers and consider only resources.",
+            "Reads Compose files, Kubernetes manifests or scenarios and assigns their containers to"
+                    + " machines that start out empty. The 'swarm' and 'kubernetes' policies follow the rules"
+                    + " of those orchestrators. The other policies come from research papers and consider only"
+                    + " resource requirements.",
             "",
-            "With a single policy, the output lists where each container goes. With several, it has one row per"
-                    + " policy. Each row shows the number of machines used, the number needed to place"
-                    + " everything, and the theoretical minimum. It also shows the percentage of resources"
-                    + " requested, the free space too small for any container, and the load imbalance."
+            "With a single policy, the output lists where each container goes. With several"
+                    + " policies, the output is a table with one row per policy. Each row shows how many"
+                    + " machines the policy used and how many it would need to place every container. The"
+                    + " theoretical minimum is given for comparison. The table also shows the percentage of"
+                    + " resources requested, the capacity lost to fragmentation, and the load imbalance."
         },
         exitCodeList = {
             "0:everything fits",
-            "1:a container cannot be placed by a selected policy (by default, the files' own orchestrator); with"
-                    + " --blast, losing one machine leaves replicas unplaced or a group without a quorum; with"
-                    + " --live, Kubernetes leaves a pod unscheduled or disagrees with the model",
+            "1:one of the selected policies failed to place a container. By default, the exit"
+                    + " status reflects only the policy of the orchestrator that your files target. With"
+                    + " --blast, the command also fails if losing one machine breaks a quorum or leaves"
+                    + " replicas with nowhere to run. With --live, the command also fails if Kubernetes cannot"
+                    + " schedule a pod or does not behave as predicted.",
             "3:the Kubernetes binaries needed for --live are missing; the message says how to install them"
         },
         footer = {
@@ -69,7 +73,7 @@ import picocli.CommandLine.Spec;
             "  drydock place shop.yaml --policy swarm --blast",
             "  # compare with the real Kubernetes scheduler and controllers",
             "  drydock place k8s.yaml --live",
-            "  # all placement policies",
+            "  # list all placement policies",
             "  drydock list placements"
         })
 public final class PlaceCommand implements Callable<Integer>, StopsImmediately {
@@ -85,8 +89,9 @@ public final class PlaceCommand implements Callable<Integer>, StopsImmediately {
             names = "--machines",
             paramLabel = "KEYS",
             description =
-                    "Number of machines and their properties, such as 10,cpu=4,memory=8GiB. Default: the machines in"
-                            + " the files, or 3 machines with 4 cores and 16 GiB each.")
+                    "Number of machines and their properties, such as 10,cpu=4,memory=8GiB. By default, the"
+                    + " machines are read from the input files. If the files define no machines, Drydock"
+                    + " assumes three machines with 4 cores and 16 GiB each.")
     private String machines;
 
     @Option(
@@ -94,20 +99,22 @@ public final class PlaceCommand implements Callable<Integer>, StopsImmediately {
             completionCandidates = Names.Placements.class,
             paramLabel = "LIST",
             description =
-                    "Placement policies to use, such as 'best-fit,first-fit{decreasing: true},swarm'. Default: all"
-                            + " policies, or the one set in the scenario.")
+                    "Placement policies to use, such as 'best-fit,first-fit{decreasing: true},swarm'. By"
+                    + " default, all policies are used unless the scenario specifies a policy.")
     private String policies;
 
     @Option(
             names = "--each",
             paramLabel = "CPU,MEMORY",
-            description = "CPU and memory to assume for containers that do not specify any, such as 0.25,256MiB.")
+            description = "CPU and memory to assume for containers that have no resource requests. Example:"
+                    + " '0.25,256MiB'.")
     private String each;
 
     @Option(
             names = "--explain",
             description =
-                    "Print a table for each decision, showing why machines were rejected and how the rest scored.")
+                    "Explain each placement decision in a table. The table gives each machine's score, or"
+                    + " the reason it was rejected.")
     private boolean explain;
 
     @Option(
@@ -119,23 +126,25 @@ public final class PlaceCommand implements Callable<Integer>, StopsImmediately {
             names = "--groups",
             paramLabel = "LIST",
             split = ",",
-            description = "Workloads that need a quorum of replicas. Stateful workloads with 3, 5, ... replicas are"
-                    + " always included, as are systems that drydock lint recognizes, such as etcd.")
+            description = "Workloads that need a quorum of replicas. Stateful workloads with an odd number of"
+                    + " replicas (three or more) are always included. Well-known consensus systems, such as"
+                    + " etcd, are also included automatically.")
     private List<String> groups = new ArrayList<>();
 
     @Option(
             names = "--trials",
             paramLabel = "N",
             description =
-                    "With --blast, the number of simulated crashes per machine, rack, zone and region (default: 10;"
-                            + " 0 to skip). With --live, the number of real runs (default: 3).")
+                    "Number of crashes that --blast simulates for each machine, rack, zone and region"
+                    + " (default: 10). Use 0 to skip the simulation. With --live, this option sets the number"
+                    + " of real runs (default: 3).")
     private Integer givenTrials;
 
     @Option(
             names = "--live",
             description =
-                    "Also apply the manifests to a private Kubernetes control plane with fake nodes, and compare the"
-                            + " results.")
+                    "Also apply the manifests to a private Kubernetes control plane with fake nodes. The"
+                    + " actual placement is then compared with the prediction.")
     private boolean live;
 
     @Option(names = "--seed", paramLabel = "N", defaultValue = "1", description = "Random seed. Default: 1.")

@@ -40,17 +40,18 @@ import picocli.CommandLine.Spec;
         header = "Step through a protocol or a lesson, or check homework.",
         description = {
             "",
-            "Starts a three-node group in which you control every step: deliver messages, fire timers, crash nodes,"
-                    + " and see what each node does and why. Stories are guided lessons with questions and goals."
-                    + " You can also open a simulated trial at any point and continue it by hand.",
+            "Starts a three-node group in which you control every step. You can deliver messages,"
+                    + " fire timers and crash nodes. The output explains how each node responds. Stories are"
+                    + " guided lessons with questions and goals. You can also open a simulated trial at any"
+                    + " point and continue it by hand.",
             "",
-            "Commands are read from standard input; type 'help' for a list. With --check, students' saved scripts"
-                    + " are checked against a story's goals, and saved counterexamples run as regression tests."
+            "Commands are read from standard input; type 'help' for a list. Use --check to verify"
+                    + " that students' scripts meet the goals of a story. The same option can also run saved"
+                    + " counterexamples as regression tests."
         },
         exitCodeList = {
             "0:success",
-            "1:--check found a missed goal, a chapter that does not run as written, or a regression script that does"
-                    + " not pass"
+            "1:--check found an unmet goal, a broken chapter or a failing regression script"
         },
         footer = {
             "  # start a three-node Raft group",
@@ -61,7 +62,7 @@ import picocli.CommandLine.Spec;
             "  drydock play leader-crash-five-regions --trial 3 --at 21.3s",
             "  # read commands from a pipe",
             "  printf 'timeout n1 election\\ndeliver\\n' | drydock play raft",
-            "  # homework",
+            "  # check students' homework",
             "  drydock play lesson.txt --check submissions --csv grades.csv",
             "  # run saved counterexamples as regression tests",
             "  drydock play regressions --check"
@@ -75,15 +76,17 @@ public final class PlayCommand implements Callable<Integer> {
             paramLabel = "PROTOCOL|STORY|SCENARIO",
             arity = "0..1",
             completionCandidates = Names.Playable.class,
-            description = "What to open: the name of a protocol, story or ready-made scenario; a story or script"
-                    + " file (.txt, or - for standard input); a scenario file; or a run folder. If omitted, lists"
-                    + " what is available.")
+            description = "Name of the protocol, story or ready-made scenario to open. You can also specify the"
+                    + " path to a story (.txt), a script (.txt), a scenario file or a run folder. Use '-' to"
+                    + " read a story or script from standard input. If you omit this argument, the available"
+                    + " choices are listed.")
     private String source;
 
     @Parameters(
             index = "1..*",
             paramLabel = "SCRIPTS",
-            description = "Student submissions or additional regression scripts for --check, as files or folders.")
+            description = "Files or folders to check with --check. They can contain student submissions or"
+                    + " additional regression scripts.")
     private List<Path> submissions = new ArrayList<>();
 
     @Option(
@@ -92,13 +95,14 @@ public final class PlayCommand implements Callable<Integer> {
             description = "Open this chapter of a story. Default: all chapters in order.")
     private Integer chapter;
 
-    @Option(names = "--step", paramLabel = "N", description = "Open at this step.")
+    @Option(names = "--step", paramLabel = "N", description = "Step number to start at.")
     private Integer step;
 
     @Option(
             names = "--answer",
             paramLabel = "FILE",
-            description = "Open the story and replay this student's script, as --check would.")
+            description = "Open the story and replay a student's script from this file. The script runs the same"
+                    + " way as it does with --check.")
     private Path answer;
 
     @Mixin
@@ -124,7 +128,8 @@ public final class PlayCommand implements Callable<Integer> {
     @Option(
             names = "--show-shard",
             paramLabel = "N",
-            description = "Shard to show, if the group is sharded. Default: the shard with a violation, or 1.")
+            description = "Shard to show, if the group is sharded. Default: the shard where a violation occurred,"
+                    + " or shard 1 if there was no violation.")
     private Integer shard;
 
     @Option(names = "--seed", paramLabel = "N", description = "Random seed; overrides the scenario's seed.")
@@ -133,7 +138,7 @@ public final class PlayCommand implements Callable<Integer> {
     @Option(
             names = "--script",
             paramLabel = "COMMANDS",
-            description = "Start by running these commands, separated by semicolons, such as 'protocol raft; group 3;"
+            description = "Commands to run at startup, separated by semicolons. Example: 'protocol raft; group 3;"
                     + " start'.")
     private String script;
 

@@ -51,16 +51,18 @@ import picocli.CommandLine.Spec;
 /** Predicts the course of an update. */
 @Command(
         name = "rollout",
-        header = "Predict how long a rolling update takes and how much capacity is left during it.",
+        header = "Predict the duration of a rolling update and its effect on capacity.",
         description = {
             "",
-            "Deploys Compose files or Kubernetes manifests in the simulator and updates one workload. For each"
-                    + " orchestrator, the output shows how long the update takes, the lowest percentage of"
-                    + " replicas available during it, and a timeline. Defaults are used for anything the files do"
-                    + " not specify, such as container startup time; override them with --with and --now.",
+            "Deploys Compose files or Kubernetes manifests in the simulator and updates one"
+                    + " workload. For each orchestrator, the output shows a timeline of the update, its"
+                    + " duration, and the lowest percentage of replicas available at any point. Defaults are"
+                    + " used for anything the files do not specify, such as container startup time. To"
+                    + " override these defaults, use --now for the running version and --with for the new"
+                    + " version.",
             "",
-            "If you give an old and a new version of the files, it shows how the change affects each workload, which"
-                    + " settings are responsible, and how the updates proceed."
+            "You can also compare an old and a new version of the files. The output then shows"
+                    + " which settings changed for each workload and how the workload would be updated."
         },
         customSynopsis = {
             "drydock rollout [OPTIONS] --update=WORKLOAD FILE...",
@@ -69,8 +71,10 @@ import picocli.CommandLine.Spec;
         },
         exitCodeList = {
             "0:the update succeeds under every orchestrator",
-            "1:the update is rejected, gets stuck or is rolled back, the new version keeps crashing, or the trials"
-                    + " end too early to tell; with --live, the real system behaved differently from the model",
+            "1:the update is rejected, gets stuck or is rolled back. This status is also returned"
+                    + " if the new version keeps crashing, or if the simulation ends before the outcome is"
+                    + " known. With --live, the command also fails if the real system does not behave as"
+                    + " predicted.",
             Exit.STOPPED
         },
         footer = {
@@ -79,13 +83,13 @@ import picocli.CommandLine.Spec;
             "  drydock rollout docker-compose.yml docker-compose.new.yml",
             "  # simulate only one orchestrator",
             "  drydock rollout k8s.yaml --update web --orchestrator kubernetes",
-            "  # a new version that crashes",
+            "  # simulate a new version that crashes",
             "  drydock rollout shop.yaml --update web --with 'exits: { after: 1s }'",
             "  # save the scenario for editing",
             "  drydock rollout shop.yaml --update web --scenario rollout.yaml",
             "  # also perform the update on this machine's Docker engine",
             "  drydock rollout stack.yaml --update web --live",
-            "  # simulate draining a node, and verify it on real Kubernetes",
+            "  # simulate draining a node, and verify the result on real Kubernetes",
             "  drydock rollout k8s.yaml --drain m1 --live"
         })
 public final class RolloutCommand implements Callable<Integer> {
@@ -95,7 +99,8 @@ public final class RolloutCommand implements Callable<Integer> {
     @Option(
             names = "--update",
             paramLabel = "WORKLOAD",
-            description = "Workload to update. If omitted, the old and new files are compared.")
+            description = "Workload to update. If you omit this option, Drydock compares the old and new files to"
+                    + " find out what to update.")
     private String workload;
 
     @Option(
@@ -108,46 +113,52 @@ public final class RolloutCommand implements Callable<Integer> {
             names = "--from",
             paramLabel = "FILE",
             description =
-                    "File that is currently deployed; may be repeated. The positional arguments are then the new version.")
+                    "File that describes the current deployment; may be repeated. When you use this option,"
+                    + " pass the new files as positional arguments.")
     private List<Path> from = new ArrayList<>();
 
     @Option(
             names = "--with",
             paramLabel = "KEY: VALUE",
-            description = "Set a property of the new version, using any key from nodes.containers; may be repeated.")
+            description = "Set a property of the new version; may be repeated. You can use any key that is valid"
+                    + " in a scenario's 'nodes.containers' section.")
     private List<String> with = new ArrayList<>();
 
     @Option(
             names = "--now",
             paramLabel = "KEY: VALUE",
             description =
-                    "Set a property of the running version, using any key from nodes.containers; may be repeated.")
+                    "Set a property of the running version; may be repeated. You can use any key that is"
+                    + " valid in a scenario's 'nodes.containers' section.")
     private List<String> now = new ArrayList<>();
 
     @Option(
             names = "--orchestrator",
             completionCandidates = Names.Orchestrators.class,
             paramLabel = "LIST",
-            description = "Orchestrators to compare. The default is kubernetes for manifests, and kubernetes, swarm and"
-                    + " compose for Compose files (only swarm with --live). When comparing old and new"
-                    + " files, all orchestrators that accept them are used.")
+            description = "Orchestrators to compare. For Kubernetes manifests, the default is 'kubernetes'. For"
+                    + " Compose files, the default is 'kubernetes,swarm,compose'. If you use --live with"
+                    + " Compose files, the default is 'swarm'. When you compare old and new files, Drydock"
+                    + " uses every orchestrator that accepts those files.")
     private String orchestrators;
 
     @Option(
             names = "--live",
-            description = "Also apply the change to a real system and compare the results. Kubernetes manifests are"
-                    + " applied to a private control plane with simulated pods. For Compose files, only"
-                    + " the updated workload runs on the local Docker engine, with a Drydock test process"
-                    + " in place of its image.")
+            description = "Also apply the change to a real system and compare the outcome with the prediction."
+                    + " Kubernetes manifests are applied to a private control plane with simulated pods. For"
+                    + " Compose files, Drydock uses the local Docker engine and starts only the workload being"
+                    + " updated. The containers run a Drydock test program instead of your application.")
     private boolean live;
 
     @Option(
             names = "--machines",
             paramLabel = "KEYS",
             description =
-                    "Number of machines, optionally with properties, such as 5,cpu=8,labels={disktype=ssd}. Default:"
-                            + " the Nodes in the files, or 3 machines with 4 cores and 16 GiB each. For Compose"
-                            + " files, --live uses the Docker host.")
+                    "Number of machines, optionally followed by their properties. Example:"
+                    + " '5,cpu=8,labels={disktype=ssd}'. By default, the machines are taken from the Node"
+                    + " objects in the manifests. If there are no Node objects, Drydock assumes three machines"
+                    + " with 4 cores and 16 GiB each. When you use --live with Compose files, the Docker host"
+                    + " is the only machine.")
     private String machines;
 
     @Option(names = "--trials", paramLabel = "N", defaultValue = "20", description = "Number of trials. Default: 20.")
@@ -160,9 +171,9 @@ public final class RolloutCommand implements Callable<Integer> {
             names = "--for",
             paramLabel = "TIME",
             description =
-                    "How long to simulate; the update starts after 2 minutes. Default: 30m, extended if the update"
-                            + " is still in progress or the new version is due to fail later. With --live on"
-                            + " Kubernetes, this also limits the real waiting time.")
+                    "Length of the simulation. The update starts 2 minutes into the simulation. By default,"
+                    + " the simulation covers 30 minutes and is extended if the outcome is not yet known. With"
+                    + " --live, this option also limits how long Drydock waits for Kubernetes.")
     private String duration;
 
     @Option(

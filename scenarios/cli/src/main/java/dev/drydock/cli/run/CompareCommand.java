@@ -29,23 +29,26 @@ import picocli.CommandLine.Spec;
 /** Runs a scenario with several policies or protocols and ranks them, or compares two stored runs. */
 @Command(
         name = "compare",
-        header = "Rank policies, protocols or the values of any setting, or compare two runs.",
+        header = "Compare policies, protocols, configurations or two stored runs.",
         description = {
             "",
-            "Every variant gets the same requests in each trial. The ranking shows which differences are"
-                    + " statistically significant, and how many more trials are needed to resolve the rest. For"
-                    + " balancing policies, 'random' and 'clairvoyant' are added as references; the gap between"
-                    + " them shows how much a good policy can gain. For shard leader policies, the reference is"
-                    + " 'none'. For an imported service, the current policy is compared with the others that its"
-                    + " proxy supports.",
+            "Every variant gets the same requests in each trial. The ranking shows which"
+                    + " differences are statistically significant. Where a result is inconclusive, the output"
+                    + " estimates how many more trials are needed. When you compare load-balancing policies,"
+                    + " the 'random' and 'clairvoyant' policies are included for reference. The gap between"
+                    + " these two policies shows how much improvement is possible. When you compare policies"
+                    + " for placing shard leaders, the policy named 'none' is included instead. If a service"
+                    + " was imported from a proxy configuration, its current policy is compared with the other"
+                    + " policies available in that proxy.",
             "",
-            "If you give two run folders, nothing is simulated. Their trials are paired by seed, and the output"
-                    + " shows which checks and measures got better or worse in the second run."
+            "If you specify two run folders, nothing is simulated. Instead, trials with the same"
+                    + " seed are compared across the two runs. The output shows which checks and measures got"
+                    + " better or worse in the second run."
         },
         exitCodeList = {
             "0:all expectations were met; when comparing two runs, no regression was found",
-            "1:an expectation or a check failed; when comparing two runs, the second is worse or nothing could be"
-                    + " compared",
+            "1:an expectation or a check failed; when comparing two runs, the second run was worse"
+                    + " or nothing could be compared",
             Exit.STOPPED
         },
         footer = {
@@ -55,9 +58,9 @@ import picocli.CommandLine.Spec;
             "  drydock compare my.yaml --policies 'random,two-choices,power-of-d{d: 3}'",
             "  # rank by mean latency, with round-robin as the baseline",
             "  drydock compare my.yaml --measure latency.mean --baseline round-robin",
-            "  # before and after a change to a plug-in",
+            "  # compare runs from before and after a change to a plug-in",
             "  drydock compare runs/before runs/after --measure latency.p99",
-            "  # in a script",
+            "  # use the result in a script",
             "  drydock compare my.yaml --json | jq '.comparisons[0].ranking[].name'"
         })
 public final class CompareCommand implements Callable<Integer> {
@@ -71,7 +74,7 @@ public final class CompareCommand implements Callable<Integer> {
             index = "1",
             arity = "0..1",
             paramLabel = "RUN",
-            description = "Second run folder, to compare with the first.")
+            description = "Folder of a second run to compare with the first run.")
     private Path second;
 
     @Option(
@@ -86,16 +89,18 @@ public final class CompareCommand implements Callable<Integer> {
             names = "--policies",
             completionCandidates = Names.Policies.class,
             paramLabel = "LIST",
-            description = "Policies to compare, such as 'random,power-of-d{d: 3}'; overrides the scenario setting.")
+            description = "Policies to compare, such as 'random,power-of-d{d: 3}'; overrides the value in the"
+                    + " scenario.")
     private String policies;
 
     @Option(
             names = "--measure",
             completionCandidates = Names.Ranked.class,
             paramLabel = "NAME",
-            description = "Measure to rank by. Default: latency.p99 of the compared service, or all.p99 for groups"
-                    + " with clients. When comparing two runs, give a comma-separated list of measures (default:"
-                    + " all).")
+            description = "Measure to rank by. The default is 'latency.p99' for a service and 'all.p99' for a"
+                    + " consensus group that has clients. When comparing two runs, you can list several"
+                    + " measures, separated by commas. If you omit the list, the two runs are compared on"
+                    + " every measure.")
     private String measure;
 
     @Option(
@@ -109,13 +114,16 @@ public final class CompareCommand implements Callable<Integer> {
             names = "--by",
             paramLabel = "KEY",
             description =
-                    "Setting to compare by, or the name of a service to compare its policies. Default: the policy if"
-                            + " it varies, otherwise the protocol.")
+                    "Scenario setting that distinguishes the variants being compared, such as"
+                    + " 'nodes.group.protocol'. To rank the policies of a service, specify the service name."
+                    + " By default, Drydock ranks policies if the scenario has more than one, and ranks"
+                    + " protocols otherwise.")
     private String key;
 
     @Option(
             names = "--no-references",
-            description = "Omit the reference policies ('random' and 'clairvoyant', or 'none' for shard leaders).")
+            description = "Do not add the reference policies ('random', 'clairvoyant' or 'none') to the"
+                    + " comparison.")
     private boolean withoutReferences;
 
     @Mixin

@@ -20,12 +20,12 @@ import picocli.CommandLine.Option;
 
 /** Searches for a cure of a failed run, as far as the options say. */
 public final class CureOptions {
-    @Option(names = "--cure", description = "If the run fails, search longer for changes that make it pass.")
+    @Option(names = "--cure", description = "If the run fails, spend more time searching for a fix.")
     private boolean thorough;
 
     @Option(
             names = "--no-cure",
-            description = "Do not search for changes that make a failed run pass. By default, a quick search is run.")
+            description = "Do not search for a fix if the run fails. By default, Drydock performs a quick search.")
     private boolean never;
 
     /** Refuses {@code --cure} beside an option that rules out a search. */

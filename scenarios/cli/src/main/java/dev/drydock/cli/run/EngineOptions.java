@@ -25,14 +25,15 @@ final class EngineOptions {
     @Option(
             names = "--engine",
             paramLabel = "NAME",
-            description = "Simulation engine: 'local', or 'spark' to use the Apache Spark installation in"
-                    + " SPARK_HOME. The results are the same. Default: local.")
+            description = "Simulation engine: 'local' or 'spark'. The 'spark' engine uses the Apache Spark"
+                    + " installation in SPARK_HOME. Both engines give the same results. Default: local.")
     private Engine engine;
 
     @Option(
             names = "--master",
             paramLabel = "URL",
-            description = "Spark master URL, such as spark://HOST:7077 or local[*]. Default: Spark's own setting.")
+            description = "Spark master URL, such as spark://HOST:7077 or local[*]. Default: the URL in your"
+                    + " Spark configuration.")
     private String master;
 
     /**

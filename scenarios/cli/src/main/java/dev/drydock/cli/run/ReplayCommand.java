@@ -38,13 +38,15 @@ import picocli.CommandLine.Spec;
         header = "Run one trial again and save every event.",
         description = {
             "",
-            "The same version, scenario and seed give exactly the same trial; replay checks that the events match"
-                    + " the recorded run. It writes the events to trace.jsonl, one per line (trace.jsonl.gz above"
-                    + " 16 MiB), and prints the key events, or every event in the time range you choose."
+            "A trial is exactly reproducible with the same scenario, seed and version of Drydock."
+                    + " This command checks that the replayed events match the recorded run. The events are"
+                    + " written to trace.jsonl, one per line. A trace larger than 16 MiB is compressed and"
+                    + " saved as trace.jsonl.gz. By default, only the most important events are printed. If"
+                    + " you specify a time range, all events in that range are printed."
         },
         exitCodeList = {Exit.SUCCESS, "1:an invariant or a check failed, or the events differ from the recorded run"},
         footer = {
-            "  # the third trial of a run",
+            "  # replay the third trial of a run",
             "  drydock replay runs/leader-crash-five-regions-42 --trial 3",
             "  # show two seconds of events on one node",
             "  drydock replay runs/my-42 --trial 3 --from 20s --until 22s --node n1",
@@ -72,14 +74,14 @@ public final class ReplayCommand implements Callable<Integer> {
             names = "--show-shard",
             paramLabel = "N",
             description =
-                    "Shard to trace, if the scenario sets nodes.group.shards. Default: the shard that failed in the"
-                            + " run, or 1.")
+                    "Shard to trace, if the scenario sets 'nodes.group.shards'. Default: the shard that"
+                    + " failed, or shard 1 if none failed.")
     private Integer shard;
 
     @Option(
             names = "--seed",
             paramLabel = "N",
-            description = "Random seed when replaying a scenario; overrides the scenario's seed.")
+            description = "Random seed to use when replaying a scenario; overrides the scenario's seed.")
     private Long seed;
 
     @Option(names = "--out", paramLabel = "DIR", description = "Where to write trace.jsonl. Default: the run folder.")
@@ -88,7 +90,7 @@ public final class ReplayCommand implements Callable<Integer> {
     @Option(
             names = "--history",
             paramLabel = "FILE",
-            description = "Also write the trial's client history, for use with drydock check.")
+            description = "Also write the trial's client history, for use with 'drydock check'.")
     private Path history;
 
     @ArgGroup(exclusive = false, heading = "%nPrint every event:%n")

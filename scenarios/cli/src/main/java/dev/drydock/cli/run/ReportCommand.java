@@ -36,7 +36,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "report",
         header = "Regenerate a run's report from its stored results.",
-        description = {"", "Useful after upgrading Drydock, or if the run used --no-report."},
+        description = {"", "Use this command after upgrading Drydock, or if you ran the scenario with --no-report."},
         exitCodeList = {
             "0:the report was written, and the run passed or --quiet was given",
             "1:the report was written, but the run failed or was interrupted"
@@ -46,7 +46,7 @@ import picocli.CommandLine.Spec;
             "  drydock report runs/leader-crash-five-regions-42 --out /tmp/page",
             "  # size the figures to span two columns of a paper",
             "  drydock report runs/latest --set figures.width=17cm",
-            "  # for Prometheus and Grafana, with a sample every 15 s",
+            "  # export metrics for Prometheus and Grafana, sampled every 15 s",
             "  drydock report runs/latest --monitor --set monitor.scrape_interval=15s",
             "  # publish the report next to a copy of dist/lab",
             "  drydock report runs/latest --out site/crash --lab ../lab/index.html"
@@ -64,8 +64,8 @@ public final class ReportCommand implements Callable<Integer> {
     @Option(
             names = "--lab",
             paramLabel = "ADDRESS",
-            description = "URL of a published lab page, such as ../lab/index.html. The report's buttons open the"
-                    + " player there.")
+            description = "URL of a published lab page, such as ../lab/index.html. The buttons in the report will"
+                    + " link to that page.")
     private String lab;
 
     @Option(names = "--monitor", description = "Also export the run's metrics for Prometheus and Grafana.")
@@ -74,8 +74,8 @@ public final class ReportCommand implements Callable<Integer> {
     @Option(
             names = "--set",
             paramLabel = "KEY=VALUE",
-            description = "Override a 'figures' or 'monitor' setting; may be repeated. A 'monitor' setting implies"
-                    + " --monitor.")
+            description = "Override a 'figures' or 'monitor' setting; may be repeated. Overriding a 'monitor'"
+                    + " setting implies --monitor.")
     private List<String> settings = new ArrayList<>();
 
     @Option(names = "--json", description = "Print the results as JSON instead of a table.")
@@ -83,7 +83,7 @@ public final class ReportCommand implements Callable<Integer> {
 
     @Option(
             names = "--quiet",
-            description = "Write the report, print nothing, and exit with status 0 even if the run failed.")
+            description = "Write the report without printing anything. Exit with status 0 even if the run failed.")
     private boolean quiet;
 
     @Spec

@@ -14,16 +14,18 @@ import picocli.CommandLine.Spec;
         header = "Run a scenario in the simulator and report the results.",
         description = {
             "",
-            "Runs each trial with its own seed, checks its client history, and saves the results and report.html to"
-                    + " a folder."
+            "Runs each trial with a different seed and checks the history of client operations. The"
+                    + " results and an HTML report are saved to a folder."
         },
         exitCodeList = {
-            "0:success; all expectations were met, or --find found every boundary",
-            "1:an expectation, an invariant or a check failed, or --find found no boundary",
+            "0:success; all expectations were met, or --find located a threshold for every"
+                    + " condition",
+            "1:an expectation, an invariant or a check failed, or --find could not locate a"
+                    + " threshold",
             Exit.STOPPED
         },
         footer = {
-            "  # a ready-made scenario, by name",
+            "  # run a ready-made scenario by name",
             "  drydock run leader-crash-five-regions",
             "  # run your own scenario with more trials and a different seed",
             "  drydock run my.yaml --trials 100 --seed 7",
@@ -33,7 +35,7 @@ import picocli.CommandLine.Spec;
             "  drydock run my.yaml --set nodes.raft.preVote=false --set faults=[]",
             "  # find the highest load that meets a target, with a confidence interval",
             "  drydock run my.yaml --find 'p99(write) < 1s' --over workload.arrivals.poisson",
-            "  # in a script",
+            "  # use the result in a script",
             "  drydock run my.yaml --quiet && echo as expected",
             "  drydock run my.yaml --json | jq '.variants[0].measures.\"write.p99\".mean'"
         })

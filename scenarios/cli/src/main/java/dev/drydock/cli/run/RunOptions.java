@@ -18,20 +18,25 @@ final class RunOptions {
     @Parameters(
             paramLabel = "SCENARIO",
             completionCandidates = Names.Scenarios.class,
-            description = "Scenario file, name of a ready-made scenario, or run folder to repeat.")
+            description = "Scenario file or name of a ready-made scenario. To repeat an earlier run, specify its"
+                    + " folder.")
     String file;
 
     @Option(names = "--seed", paramLabel = "N", description = "Random seed; overrides the scenario's seed.")
     Long seed;
 
-    @Option(names = "--trials", paramLabel = "N", description = "Number of trials; overrides the scenario setting.")
+    @Option(
+            names = "--trials",
+            paramLabel = "N",
+            description = "Number of trials; overrides the value in the scenario.")
     Integer trials;
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "Output folder for the results and report. Default: runs/SCENARIO-SEED, plus any changed"
-                    + " settings; runs/latest links to the most recent run.")
+            description = "Output folder for the results and report. Default: runs/SCENARIO-SEED. If you override"
+                    + " any settings, they are appended to the default folder name. The link runs/latest"
+                    + " points to the most recent run.")
     Path out;
 
     @Option(
@@ -43,19 +48,20 @@ final class RunOptions {
     @Option(
             names = "--trial",
             paramLabel = "N",
-            description = "Run only this trial and save every event, like drydock replay.")
+            description = "Run only this trial and save every event, as 'drydock replay' does.")
     Integer trial;
 
     @Option(
             names = "--variant",
             paramLabel = "N",
             defaultValue = "1",
-            description = "Sweep variant to use with --trial. Default: 1.")
+            description = "Variant to run when you use --trial on a scenario that has a sweep. Default: 1.")
     int variant;
 
     @Option(
             names = "--monitor",
-            description = "Also export the run's metrics for Prometheus and Grafana, like the 'monitor' setting.")
+            description = "Also export the run's metrics for Prometheus and Grafana. You can also enable this"
+                    + " export with the scenario's 'monitor' setting.")
     boolean monitor;
 
     @Option(
@@ -64,12 +70,14 @@ final class RunOptions {
             defaultValue = "3m",
             converter = DurationConverter.class,
             description =
-                    "Time limit for reducing a failed trial to a counterexample; 0s skips this step. Default: 3m.")
+                    "Time limit for reducing a failed trial to a short counterexample. Use '0s' to skip"
+                    + " this step. Default: 3m.")
     Duration storyTime;
 
     @Option(
             names = "--log-stderr",
-            description = "Print the programs' standard error output for the first trial and the first failed trial.")
+            description = "Print the standard error output of external programs. Output is shown only for the"
+                    + " first trial and for the first trial that fails.")
     boolean logStderr;
 
     @Mixin

@@ -17,15 +17,16 @@ final class SearchOptions {
     @Option(
             names = "--find",
             paramLabel = "CONDITION",
-            description = "Find the value of a setting at which a condition, such as 'p99(write) < 100ms', stops being"
-                    + " true; may be repeated.")
+            description = "Vary a setting to find the point where this condition stops being true; may be"
+                    + " repeated. Example: 'p99(write) < 100ms'.")
     private List<String> conditions = new ArrayList<>();
 
     @Option(
             names = "--over",
             paramLabel = "KEY[=FROM..TO]",
-            description = "Setting to vary for --find. The default range is its sweep range, if any, or else 1/32 to 32"
-                    + " times its current value.")
+            description = "Setting to vary for --find. If you omit the range, it is taken from the scenario's"
+                    + " sweep. If the setting is not part of a sweep, the search goes from 1/32 of the current"
+                    + " value to 32 times that value.")
     private String over;
 
     /** Returns the search that the options ask for, or else the one whose folder is repeated; empty for a plain run. */

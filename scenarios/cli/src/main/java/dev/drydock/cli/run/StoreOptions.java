@@ -21,13 +21,14 @@ final class StoreOptions {
     @Option(
             names = "--shard",
             paramLabel = "I/N",
-            description = "Run and store only shard I of N, for use in batch jobs; 0/N is the same as N/N.")
+            description = "Split the trials into N shards for batch jobs, and run only shard I. Shard 0 is an"
+                    + " alias for shard N.")
     private String shard;
 
     @Option(
             names = "--merge",
             paramLabel = "DIR",
-            description = "Merge the shards in this folder or file and write the combined results; may be repeated.")
+            description = "Merge the shard results stored in this folder or file; may be repeated.")
     List<Path> merge = new ArrayList<>();
 
     /** Returns the part to simulate; empty for the whole run. */

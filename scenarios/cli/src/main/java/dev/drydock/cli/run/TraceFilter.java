@@ -16,11 +16,15 @@ final class TraceFilter implements Predicate<TraceEvent> {
     @Option(
             names = "--from",
             paramLabel = "TIME",
-            description = "Start at this time, such as 20s.",
+            description = "Show events starting at this time, such as 20s.",
             converter = Time.class)
     private Long fromNanos;
 
-    @Option(names = "--until", paramLabel = "TIME", description = "Stop at this time.", converter = Time.class)
+    @Option(
+            names = "--until",
+            paramLabel = "TIME",
+            description = "Show events up to this time.",
+            converter = Time.class)
     private Long untilNanos;
 
     @Option(
@@ -32,7 +36,7 @@ final class TraceFilter implements Predicate<TraceEvent> {
     @Option(names = "--all", description = "Print all events.")
     private boolean all;
 
-    @Option(names = "--log-stderr", description = "Show only the programs' standard error output.")
+    @Option(names = "--log-stderr", description = "Show only the standard error output of external programs.")
     private boolean onlyLogs;
 
     private final SortedSet<String> seen = new TreeSet<>();

@@ -28,9 +28,9 @@ import picocli.CommandLine.Spec;
         header = "Step through a run in your browser.",
         description = {
             "",
-            "Serves the lab page locally on 127.0.0.1 and prints its URL. The player shows every message and the"
-                    + " state of each node. It also supports protocols loaded with --plugin and recordings of"
-                    + " live runs. Press Ctrl-C to stop the server."
+            "Serves Drydock's web interface (the lab page) on 127.0.0.1 and prints its URL. The"
+                    + " page shows every message and the state of each node. You can also view recordings of"
+                    + " live runs, or load your own protocols with --plugin. Press Ctrl-C to stop the server."
         },
         exitCodeList = {"130:stopped normally by Ctrl-C (143 for SIGTERM)"},
         footer = {
@@ -40,7 +40,7 @@ import picocli.CommandLine.Spec;
             "  drydock view leader-crash-five-regions --trial 3 --at 21.3s",
             "  # open a stored run's report or a live run's recording",
             "  drydock view runs/latest",
-            "  # with a protocol of your own",
+            "  # load your own protocol",
             "  drydock view my.yaml --plugin my.jar"
         })
 public final class ViewCommand implements Callable<Integer> {
@@ -50,15 +50,15 @@ public final class ViewCommand implements Callable<Integer> {
             paramLabel = "SCENARIO|RUN|STORY|PROTOCOL",
             arity = "0..1",
             completionCandidates = Names.Scenarios.class,
-            description = "What to open (optional): a scenario file, a story file, a run folder, or the name of a"
-                    + " ready-made scenario, story or protocol.")
+            description = "Scenario file, story file or run folder to open (optional). You can also specify the"
+                    + " name of a ready-made scenario, story or protocol.")
     private String source;
 
     @Option(
             names = "--trial",
             paramLabel = "N",
-            description = "Trial number. Default: 1. For a stored run, the default is to show its report, from which"
-                    + " you can open any trial.")
+            description = "Trial number. Default: 1. If you open a stored run without this option, its report is"
+                    + " shown instead. You can open any trial from the report.")
     private Integer trial;
 
     @Option(
@@ -77,14 +77,15 @@ public final class ViewCommand implements Callable<Integer> {
     @Option(
             names = "--message",
             paramLabel = "[QUEUE/]N",
-            description = "Trace this message through its queue, such as orders/17. If you omit the queue name, the"
-                    + " first queue is used.")
+            description = "Message to trace through a queue. Example: 'orders/17'. If you omit the queue name,"
+                    + " the first queue is used.")
     private String message;
 
     @Option(
             names = "--show-shard",
             paramLabel = "N",
-            description = "Shard to show, if the group is sharded. Default: the shard with a violation, or 1.")
+            description = "Shard to show, if the group is sharded. Default: the shard where a violation occurred,"
+                    + " or shard 1 if there was no violation.")
     private Integer shard;
 
     @Option(names = "--seed", paramLabel = "N", description = "Random seed; overrides the scenario's seed.")
@@ -94,7 +95,7 @@ public final class ViewCommand implements Callable<Integer> {
             names = "--port",
             paramLabel = "N",
             defaultValue = "0",
-            description = "Port to listen on at 127.0.0.1. Default: any free port.")
+            description = "Local port to listen on. Default: any free port.")
     private int port;
 
     @Mixin

@@ -35,9 +35,9 @@ public final class CheckOptions {
 
     @Option(
             names = "--check",
-            description = "Check students' scripts against the story's goals. If no scripts are given, check that every"
-                    + " chapter runs and every 'expect' holds. For regression scripts, check that the"
-                    + " bugs no longer occur.")
+            description = "Check students' scripts against the story's goals. If no scripts are given, check that"
+                    + " every chapter runs and every 'expect' command passes. For regression scripts, check"
+                    + " that the bugs no longer occur.")
     private boolean check;
 
     @Option(names = "--json", description = "Print the results of --check as JSON instead of a table.")
