@@ -1,5 +1,6 @@
 package dev.drydock.regression.history;
 
+import java.util.Arrays;
 import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark.Change;
 import dev.drydock.regression.ComparedBenchmark.Count;
@@ -82,15 +83,24 @@ final class Levels {
         return new Level(old.reference, old.point, old.searched, old.drawn, firm, false);
     }
 
-    /** Returns the values to search for steps. A short run of doubtful ones stays between its neighbours. */
+    /**
+     * Returns the values to search for steps. Doubtful ones leave the range of their neighbours only as far as {@link
+     * Steps#SHORTEST} in a row do.
+     */
     static double[] searched(List<Level> scale) {
         double[] values = scale.stream().mapToDouble(Level::searched).toArray();
         int last = 0;
         for (int next = 1; next < values.length; next++) {
             if (!scale.get(next).doubtful) {
-                for (int i = last + 1; i < next && next - last <= Steps.SHORTEST; i++) {
-                    values[i] =
-                            Samples.of(values[last], values[i], values[next]).quantile(0.5);
+                double low = Math.min(values[last], values[next]);
+                double high = Math.max(values[last], values[next]);
+                for (int i = last + 1; i + Steps.SHORTEST <= next; i++) {
+                    Samples row = Samples.of(Arrays.copyOfRange(values, i, i + Steps.SHORTEST));
+                    low = Math.min(low, row.max());
+                    high = Math.max(high, row.min());
+                }
+                for (int i = last + 1; i < next; i++) {
+                    values[i] = Math.clamp(values[i], low, high);
                 }
                 last = next;
             }

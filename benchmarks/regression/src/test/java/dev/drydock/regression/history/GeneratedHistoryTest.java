@@ -1,5 +1,6 @@
 package dev.drydock.regression.history;
 
+import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
@@ -76,6 +77,18 @@ class GeneratedHistoryTest {
         IntStream.range(1, truth.size()).forEach(build -> lines.add(clear(build, factor())));
         IntStream.range(1, truth.size()).forEach(build -> lines.add(clear(build, 1)));
         assertThat(assertTrueSteps("corrected results").unsettled()).isFalse();
+    }
+
+    @Test
+    void outliersAmongManyUnclearResultsHideNoStep() throws IOException {
+        for (int build = 1; build <= 18; build++) {
+            truth.add(build < 13 ? 1 : 1.3);
+            double change = build == 6 ? 0.6 : build == 7 ? -0.3 : truth.getLast() - 1;
+            BuildVerdict clear = build < 13 ? BuildVerdict.NO_DIFFERENCE : BuildVerdict.SLOWER;
+            lines.add(line(0, build, build > 1 && build < 8 ? BuildVerdict.UNCLEAR : clear, change + build * 1e-4, 0, 1));
+        }
+        planted.add("13");
+        assertTrueSteps("six unclear results");
     }
 
     /** Adds builds of equal speed. Unclear results are far off only where they leave five good ones beside a step. */
