@@ -19,7 +19,7 @@ import java.util.Optional;
  * The newer build of a results file, with its counts.
  *
  * @param name of the build in the results
- * @param results the last one of each benchmark for this build
+ * @param results for each benchmark of this build, the last one that has counts
  */
 record SavedBaseline(String name, List<ComparedBenchmark> results) {
 
@@ -39,7 +39,8 @@ record SavedBaseline(String name, List<ComparedBenchmark> results) {
         Map<Benchmark, ComparedBenchmark> last = new LinkedHashMap<>();
         contents.results().stream()
                 .filter(result -> result.newBuild().equals(name))
-                .forEach(result -> last.put(result.benchmark(), result));
+                .forEach(result -> 
+                        last.merge(result.benchmark(), result, (was, now) -> now.counts().isEmpty() ? was : now));
         return new SavedBaseline(name, List.copyOf(last.values()));
     }
 

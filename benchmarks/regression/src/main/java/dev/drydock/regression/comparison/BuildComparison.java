@@ -87,8 +87,8 @@ public final class BuildComparison {
         Map<Benchmark, ComparedBenchmark> before = new HashMap<>();
         for (ComparedBenchmark result : saved) {
             before.put(result.benchmark(), result);
-            if (!jdk(result.machine()).equals(jdk(origin.machine()))) {
-                notes.add("warning: the saved counts are from another version of Java, which may allocate differently");
+            if (origin.hasOtherJdkThan(result)) {
+                notes.add("warning: bytes that were saved on another version of Java are not compared");
             }
         }
         List<Benchmark> common =
@@ -100,17 +100,13 @@ public final class BuildComparison {
                 .filter(each -> !before.containsKey(each))
                 .toList());
         this.measuring = (benchmark, number, progress, clock) ->
-                new CountMeasurement(race, benchmark, number, before.get(benchmark), progress);
+                new CountMeasurement(race, benchmark, number, before.get(benchmark), origin, progress);
         this.origin = origin;
         this.reasons = any -> List.of();
         note("no saved counts: ", unmatched.stream());
         note(
                 "saved, but removed or not selected: ",
                 saved.stream().map(ComparedBenchmark::benchmark).filter(each -> !common.contains(each)));
-    }
-
-    private static String jdk(String machine) {
-        return machine.replaceFirst(".*JDK (\\d+).*", "$1");
     }
 
     private void note(String start, Stream<Benchmark> some) {
@@ -236,6 +232,6 @@ public final class BuildComparison {
         progress.lookingForReasons(result.benchmark());
         List<String> why = reasons.apply(result);
         // An interrupted search has no useful result.
-        return isStoppedSoon() ? compared : compared.with(why);
+        return why.isEmpty() || isStoppedSoon() ? compared : compared.with(why);
     }
 }

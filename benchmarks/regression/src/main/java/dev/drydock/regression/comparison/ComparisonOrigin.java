@@ -1,5 +1,8 @@
 package dev.drydock.regression.comparison;
 
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark;
@@ -34,6 +37,16 @@ public record ComparisonOrigin(String oldBuild, String newBuild, String machine)
                 machine,
                 Optional.empty(),
                 new TreeMap<>());
+    }
+
+    /** Returns true if a result is known to come from another major version of Java. */
+    boolean hasOtherJdkThan(ComparedBenchmark result) {
+        return Stream.of(machine, result.machine())
+                        .flatMap(name -> Pattern.compile("JDK \\d+").matcher(name).results())
+                        .map(MatchResult::group)
+                        .distinct()
+                        .count()
+                > 1;
     }
 
     /** Returns the time as results have it. */

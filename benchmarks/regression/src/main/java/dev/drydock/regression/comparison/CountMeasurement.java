@@ -1,5 +1,8 @@
 package dev.drydock.regression.comparison;
 
+import dev.drydock.regression.AllocatedBytes;
+import java.util.ArrayList;
+import java.util.List;
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark;
@@ -26,13 +29,14 @@ final class CountMeasurement implements Measurement {
      * @param race with one side, the new build
      * @param saved the result whose new build is now the old one
      */
-    CountMeasurement(Race race, Benchmark benchmark, int number, ComparedBenchmark saved, ComparisonProgress progress) {
+    CountMeasurement(Race race, Benchmark benchmark, int number, ComparedBenchmark saved,
+            ComparisonOrigin origin, ComparisonProgress progress) {
         this.race = race;
         this.benchmark = benchmark;
         this.number = number;
         this.progress = progress;
         this.counts = new ExactCounts(benchmark);
-        counts.addSaved(saved);
+        counts.addSaved(saved, origin);
     }
 
     @Override
@@ -69,6 +73,13 @@ final class CountMeasurement implements Measurement {
     @Override
     public Optional<Compared> outcome(ComparisonOrigin origin) {
         SortedMap<String, Count> changed = counts.changed();
+        List<String> remarks = new ArrayList<>(counts.remarks());
+        if (!counts.all().containsKey(AllocatedBytes.NAME)) {
+            remarks.add("bytes: not checked, because that needs both builds' counts on the same JDK");
+        }
+        if (isOpen()) {
+            remarks.add("there was no time for further forks to confirm it");
+        }
         return times.counted() == 0
                 ? Optional.empty()
                 : Optional.of(new Compared(
@@ -82,7 +93,7 @@ final class CountMeasurement implements Measurement {
                         changed,
                         times.counted(),
                         Optional.empty(),
-                        counts.remarks(),
+                        remarks,
                         times.seconds() / times.counted(),
                         !counts.remarks().isEmpty()));
     }

@@ -70,8 +70,11 @@ public final class ExactCounts {
     }
 
     /** Takes the new build of a saved result as the old build. */
-    void addSaved(ComparedBenchmark saved) {
+    void addSaved(ComparedBenchmark saved, ComparisonOrigin origin) {
         saved.counts().forEach((name, count) -> add(0, name, count.after()));
+        if (origin.hasOtherJdkThan(saved)) {
+            sides.get(0).remove(AllocatedBytes.NAME);
+        }
         savedLowest = !saved.at().isEmpty() && saved.at().compareTo(MEANS_SINCE) < 0;
     }
 

@@ -136,15 +136,19 @@ public record AcceptedCounts(int jdk, List<Counted> all) {
         return value;
     }
 
-    /** Returns the counts that can be compared with those of another Java version. */
-    public AcceptedCounts comparableOn(int otherJdk) {
+    /**
+     * Returns the counts that are valid on a version of Java: on another one, all but the bytes.
+     *
+     * @param ignored whether a check should skip such bytes, instead of asking for new ones
+     */
+    AcceptedCounts on(int otherJdk, boolean ignored) {
         return jdk == otherJdk
                 ? this
                 : new AcceptedCounts(
-                        jdk,
+                        otherJdk,
                         all.stream()
                                 .map(each -> new Counted(
-                                        each.benchmark(), each.counts().withoutBytes()))
+                                        each.benchmark(), each.counts().withoutBytes(ignored)))
                                 .toList());
     }
 
@@ -154,7 +158,7 @@ public record AcceptedCounts(int jdk, List<Counted> all) {
      */
     public AcceptedCounts accepting(List<CountFinding> findings, int jdkNow) {
         Map<Benchmark, Counts> counts = new LinkedHashMap<>();
-        all.forEach(each -> counts.put(each.benchmark(), each.counts()));
+        on(jdkNow, false).all.forEach(each -> counts.put(each.benchmark(), each.counts()));
         for (CountFinding finding : findings) {
             Benchmark benchmark = Counted.withoutMode(finding.benchmark());
             switch (finding) {

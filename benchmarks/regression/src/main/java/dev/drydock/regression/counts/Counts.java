@@ -110,9 +110,7 @@ public record Counts(SortedMap<String, Double> exact, SortedSet<String> varying,
             Double now = exact.get(name);
             return old != null && now != null && !differs(name, old, now, margin);
         });
-        if (!names.contains(AllocatedBytes.NAME)
-                && before.meanBytes.isPresent()
-                && meanBytes.orElse(0) > before.highestMean()) {
+        if (before.meanBytes.isPresent() && meanBytes.orElse(0) > before.highestMean()) {
             names.add(MEAN_BYTES);
         }
         return names;
@@ -124,17 +122,13 @@ public record Counts(SortedMap<String, Double> exact, SortedSet<String> varying,
         return mean + Math.max(0, mean - steady) + Math.max(MIN_BYTES, MIN_SHARE * steady);
     }
 
-    /** Returns true if there is nothing that other counts could be compared with. */
-    boolean isEmpty() {
-        return exact.isEmpty() && meanBytes.isEmpty();
-    }
-
-    /** Returns these counts with the allocated bytes marked as unknown. */
-    Counts withoutBytes() {
+    /** Returns these counts without the allocated bytes, which are either ignored or missing. */
+    Counts withoutBytes(boolean ignored) {
         SortedMap<String, Double> others = new TreeMap<>(exact);
         others.remove(AllocatedBytes.NAME);
         SortedSet<String> vary = new TreeSet<>(varying);
         vary.add(AllocatedBytes.NAME);
+        vary.removeIf(name -> !ignored && name.equals(AllocatedBytes.NAME));
         return new Counts(others, vary);
     }
 

@@ -23,11 +23,12 @@ public final class CountsCheck {
     private final boolean accepting;
 
     /**
+     * @param jdk the major version of the Java that runs the benchmarks
      * @param accepting whether the measured counts will be accepted; a second process then shows which of them are
      *     exact
      */
-    public CountsCheck(AcceptedCounts accepted, boolean accepting) {
-        this.accepted = accepted;
+    public CountsCheck(AcceptedCounts accepted, int jdk, boolean accepting) {
+        this.accepted = accepted.on(jdk, !accepting);
         this.accepting = accepting;
     }
 
@@ -50,12 +51,9 @@ public final class CountsCheck {
     public CountFinding check(Benchmark benchmark, Fork shortFork, Fork longFork) {
         Supplier<Counts> measure = () -> Counts.of(shortFork.run(benchmark), longFork.run(benchmark));
         Optional<Counts> before = accepted.of(benchmark);
-        if (!accepting && before.filter(Counts::isEmpty).isPresent()) {
-            return new NotChecked(benchmark);
-        }
         try {
             Counts now = measure.get();
-            if (before.isPresent() && !before.get().isEmpty()) {
+            if (before.isPresent()) {
                 return compared(measure, benchmark, completed(before.get(), now), now);
             }
             return new New(benchmark, accepting ? now.and(measure.get(), AllocatedBytes.margin(benchmark)) : now);
@@ -87,6 +85,9 @@ public final class CountsCheck {
                 now = now.and(measure.get(), margin);
                 names.retainAll(before.changesSince(now, margin));
             }
+        }
+        if (names.contains(AllocatedBytes.NAME)) {
+            names.remove(Counts.MEAN_BYTES);
         }
         if (!names.isEmpty()) {
             return new Changed(benchmark, before, now, names);

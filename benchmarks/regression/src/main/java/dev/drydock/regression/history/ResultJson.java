@@ -86,7 +86,7 @@ public final class ResultJson {
                     omitEmpty = true)
             Other typical,
 
-            @Json(value = "The verdict about change alone, if there are parts.", omitEmpty = true)
+            @Json(value = "The verdict about change alone, with parts or other work.", omitEmpty = true)
             String scoreVerdict,
 
             @Json(value = "The methods of a group, and p99 of sampled times.", omitEmpty = true)
@@ -152,7 +152,7 @@ public final class ResultJson {
                 time.map(Change::morePairs).orElse(null),
                 result.otherClock().map(ResultJson::other).orElse(null),
                 result.typical().map(ResultJson::other).orElse(null),
-                time.filter(any -> !parts.isEmpty())
+                time.filter(change -> !parts.isEmpty() || change.verdict() != result.verdict())
                         .map(change -> word(change.verdict()))
                         .orElse(null),
                 parts.isEmpty() ? null : parts,

@@ -67,8 +67,8 @@ class AcceptedCountsTest {
     @Test
     void onAnotherJavaBytesAreNotCompared() {
         AcceptedCounts counts = new AcceptedCounts(25, List.of(counted("org.example.A.a", "", Map.of(), 1)));
-        assertThat(counts.comparableOn(25)).isEqualTo(counts);
-        assertThat(counts.comparableOn(21).all().getFirst().counts().exact()).containsOnlyKeys("events");
+        assertThat(counts.on(25, true)).isEqualTo(counts);
+        assertThat(counts.on(21, true).all().getFirst().counts().exact()).containsOnlyKeys("events");
     }
 
     @Test

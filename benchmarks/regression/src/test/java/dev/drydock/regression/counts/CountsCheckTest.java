@@ -35,7 +35,7 @@ class CountsCheckTest {
     }
 
     private CountFinding check(AcceptedCounts accepted, boolean accepting) {
-        return new CountsCheck(accepted, accepting)
+        return new CountsCheck(accepted, 25, accepting)
                 .check(
                         STEP,
                         benchmark -> forks.removeFirst(),
@@ -53,7 +53,7 @@ class CountsCheckTest {
                 new Counts(new TreeMap<>(Map.of("bytes", 0.0, "events", 7.0)), new TreeSet<>(), OptionalDouble.of(0));
         Counts bursts = new Counts(today.exact(), today.varying(), OptionalDouble.of(900));
         Counts varied = new Counts(new TreeMap<>(Map.of("bytes", 0.0)), new TreeSet<>(List.of("events")));
-        for (Counts before : List.of(today, bursts, varied, today.withoutBytes())) {
+        for (Counts before : List.of(today, bursts, varied, today.withoutBytes(true))) {
             for (int i = 0; i < 3; i++) {
                 forkWarmingUp(0, 0, 0, 0);
             }
@@ -107,6 +107,18 @@ class CountsCheckTest {
         assertThat(check(accepted(0, 7), false)).as("files of 0.3.0").isInstanceOf(Same.class);
     }
 
+    @Test
+    void aProcessWithOtherBytesDoesNotHideAHigherMean() {
+        Counts steady = new Counts(accepted(0, 7).of(STEP).orElseThrow().exact(), new TreeSet<>(), OptionalDouble.of(0));
+        fork(50, 7);
+        for (int i = 0; i < 3; i++) {
+            forkWarmingUp(900, 900, 900, 900);
+        }
+
+        assertThat(check(new AcceptedCounts(25, List.of(new Counted(STEP, steady))), false))
+                .isInstanceOf(Changed.class);
+    }
+
     private void forkWarmingUp(double... bytes) {
         forks.add(List.of(turn(false, 0, 7)));
         longForks.add(
@@ -115,9 +127,10 @@ class CountsCheckTest {
 
     @Test
     void bytesOfAnotherJavaAreNotChecked() {
+        forks.add(List.of(new ProcessTurn(0, false, 10, 1, 1, 500, Map.of())));
         Counts bytes = new Counts(new TreeMap<>(Map.of("bytes", 0.0)), new TreeSet<>(), OptionalDouble.of(0));
 
-        assertThat(check(new AcceptedCounts(21, List.of(new Counted(STEP, bytes))).comparableOn(25), false))
+        assertThat(check(new AcceptedCounts(21, List.of(new Counted(STEP, bytes))), false))
                 .isInstanceOf(CountFinding.NotChecked.class);
     }
 
@@ -147,7 +160,7 @@ class CountsCheckTest {
 
     @Test
     void aBenchmarkThatFailsIsBroken() {
-        CountFinding finding = new CountsCheck(accepted(1, 1), false).check(STEP, benchmark -> {
+        CountFinding finding = new CountsCheck(accepted(1, 1), 25, false).check(STEP, benchmark -> {
             throw new BrokenBenchmark("it threw");
         });
         assertThat(finding).isEqualTo(new Broken(STEP, "it threw"));

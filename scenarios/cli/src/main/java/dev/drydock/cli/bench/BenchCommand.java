@@ -219,9 +219,10 @@ public final class BenchCommand implements Callable<Integer> {
         if (accept && counts == null) {
             throw new InputException("--accept needs --counts FILE, the file to write to");
         }
-        if (against != null && (counts != null || peers)) {
+        if (Stream.of(against != null, counts != null, peers).filter(given -> given).count() > 1) {
             throw new InputException((peers ? "--peers compares with other projects" : "--counts compares with a file")
-                    + " and --against with a build: remove one of them");
+                    + (against == null ? " and --counts with a file" : " and --against with a build")
+                    + ": remove one of them");
         }
         if (against != null) {
             return;
@@ -239,7 +240,8 @@ public final class BenchCommand implements Callable<Integer> {
     private int counts() throws IOException {
         flags.check();
         List<String> command = new ArrayList<>(List.of("drydock", "bench"));
-        options.stream().filter(word -> !word.equals("--accept")).forEach(command::add);
+        command.addAll(options);
+        command.add("--accept");
         command.addAll(flags.words());
         PrintWriter err = spec.commandLine().getErr();
         try (Interruption interruption = new Interruption(err, "Stopped; no counts were written.")) {

@@ -1,5 +1,6 @@
 package dev.drydock.cli.bench;
 
+import java.util.function.Predicate;
 import static java.util.function.Predicate.not;
 
 import dev.drydock.cli.given.ScenarioOptions;
@@ -48,6 +49,8 @@ final class BenchCounts {
 
     /** For the mean: a warm-up that is long enough to show allocations that come a few times a second. */
     private static final List<String> LONG = List.of("-f", "1", "-wi", "5", "-w", "300ms", "-i", "1", "-r", "1ms");
+
+    private static final String[] FIXED = {"f", "wi", "w", "i", "r"};
 
     private static final ScenarioPlan ONE_RUN =
             new ScenarioPlan(1, 1, Duration.ZERO, Duration.ofHours(1), Duration.ofHours(1));
@@ -114,6 +117,9 @@ final class BenchCounts {
 
     /** Measures, reports changes, and returns the exit status. */
     int run() throws Mistakes, IOException {
+        Stream.concat(Stream.of(FIXED), isWholeFile() ? Stream.of("p") : Stream.empty())
+                .filter(flags::has)
+                .forEach(flag -> text.note("warning: --counts overrides -" + flag));
         List<MeasuredScenario> scenarios = scenarios();
         List<String> patterns = patterns();
         boolean hasMethods = !patterns.isEmpty() || (flags.patterns().isEmpty() && !isWholeFile());
@@ -121,10 +127,11 @@ final class BenchCounts {
         BenchmarkJava java = build.map(
                         each -> BenchMachine.java(flags, List.of(each), wantedJdk(scenarios), text::note))
                 .orElseGet(BenchmarkJava::own);
-        CountsCheck check = checkOn(java.feature());
+        CountsCheck check = checkOn(java.feature(), !scenarios.isEmpty());
         Path log = Files.createTempFile("drydock-counts", ".log");
         try {
-            build.ifPresent(each -> measureMethods(each, java, patterns, check, log));
+            build.ifPresent(each -> removed(measureMethods(each, java, patterns, check, log))
+                    .forEach(gone -> add(new CountFinding.Gone(gone.benchmark(), gone.counts()))));
             measureScenarios(scenarios, check, log);
         } finally {
             Files.deleteIfExists(log);
@@ -143,12 +150,17 @@ final class BenchCounts {
         return accept && isWholeFile() ? OptionalInt.empty() : OptionalInt.of(accepted.jdk());
     }
 
-    private CountsCheck checkOn(int jdk) {
+    private CountsCheck checkOn(int jdk, boolean hasScenarios) {
+        int own = BenchmarkJava.own().feature();
+        if (hasScenarios && jdk != own && (accept || jdk == accepted.jdk())) {
+            throw new InputException("scenarios run on JDK " + own + " and the benchmarks on JDK " + jdk
+                    + ", but a file of counts is for one JDK: use a separate file for the scenarios");
+        }
         if (accept && accepted.jdk() != jdk && !accepted.all().isEmpty() && (!isWholeFile() || flags.has("e"))) {
             throw new InputException(file + " has counts for JDK " + accepted.jdk() + ", and this is JDK " + jdk
                     + ": remove the pattern or -e to accept all counts again");
         }
-        return new CountsCheck(accept ? accepted : accepted.comparableOn(jdk), accept);
+        return new CountsCheck(accepted, jdk, accept);
     }
 
     private void add(CountFinding finding) {
@@ -172,14 +184,19 @@ final class BenchCounts {
                         .toList();
     }
 
-    private void measureMethods(Build build, BenchmarkJava java, List<String> patterns, CountsCheck check, Path log) {
+    /** Returns the benchmarks that were measured. */
+    private List<Benchmark> measureMethods(
+            Build build, BenchmarkJava java, List<String> patterns, CountsCheck check, Path log) {
         List<Counted> methods = methods();
-        boolean wholeFile = isWholeFile();
+        text.labels(methods.stream().map(Counted::benchmark).toList());
+        if (BenchPatterns.mismatch(patterns, List.of(build)).isPresent() && !removed(List.of()).isEmpty()) {
+            return List.of();
+        }
         Function<List<String>, JmhRace> start = length -> {
-            List<String> words = Stream.of(length, flags.without("f", "wi", "w", "i", "r"), List.of("--"), patterns)
+            List<String> words = Stream.of(length, flags.without(FIXED), List.of("--"), patterns)
                     .flatMap(List::stream)
                     .toList();
-            JmhCommand command = new JmhCommand(java, words, params(wholeFile ? methods : List.of()));
+            JmhCommand command = new JmhCommand(java, words, params(isWholeFile() ? methods : List.of()));
             return JmhRace.start(List.of(Side.of(build)), command, log, new Random());
         };
         boolean withMeans = accept
@@ -194,7 +211,7 @@ final class BenchCounts {
                             .toList());
             for (Benchmark benchmark : race.benchmarks()) {
                 Benchmark any = Counted.withoutMode(benchmark);
-                if (!there.contains(any) && (!wholeFile || accepted.of(any).isPresent())) {
+                if (!there.contains(any) && isWanted(any)) {
                     there.add(any);
                     add(check.check(
                             any,
@@ -203,22 +220,28 @@ final class BenchCounts {
                 }
             }
         }
-        removed(there).forEach(each -> add(new CountFinding.Gone(each.benchmark(), each.counts())));
+        return there;
     }
 
-    /** Returns the selected methods of the file that are not there. With -e or -p, those may still exist. */
+    /** Without a pattern, the file chooses the values of a method's parameters, unless these were added or removed. */
+    boolean isWanted(Benchmark benchmark) {
+        return !isWholeFile()
+                || accepted.of(benchmark).isPresent()
+                || methods().stream()
+                        .map(Counted::benchmark)
+                        .noneMatch(each -> each.name().equals(benchmark.name())
+                                && each.params().keySet().equals(benchmark.params().keySet()));
+    }
+
+    /** Returns the selected methods of the file that are not there. With -p, those may still exist. */
     List<Counted> removed(List<Benchmark> there) {
-        if (flags.has("e") || (!isWholeFile() && flags.has("p"))) {
+        if (!isWholeFile() && flags.has("p")) {
             return List.of();
         }
-        List<String> patterns = patterns();
+        Predicate<String> selected = BenchPatterns.any(patterns()).and(not(BenchPatterns.any(flags.values("e"))));
         return methods().stream()
                 .filter(each -> !there.contains(each.benchmark()))
-                .filter(each -> patterns.isEmpty()
-                        || patterns.stream()
-                                .anyMatch(pattern -> Pattern.compile(pattern)
-                                        .matcher(each.benchmark().name())
-                                        .find()))
+                .filter(each -> selected.test(each.benchmark().name()))
                 .toList();
     }
 

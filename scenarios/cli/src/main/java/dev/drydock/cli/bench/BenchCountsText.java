@@ -1,5 +1,6 @@
 package dev.drydock.cli.bench;
 
+import java.util.stream.Collectors;
 import dev.drydock.cli.terminal.Exit;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.CommandLineText;
@@ -31,7 +32,7 @@ final class BenchCountsText {
     private BenchLabels labels = new BenchLabels(List.of());
 
     /**
-     * @param command the command line as typed, without {@code --accept}
+     * @param command the command line that accepts the counts
      */
     BenchCountsText(PrintWriter out, PrintWriter err, List<String> command) {
         this.out = out;
@@ -88,7 +89,7 @@ final class BenchCountsText {
     }
 
     private static String value(String name, Double value) {
-        return value == null ? "no " + Visible.of(name) : Quantities.count(value) + " " + Visible.of(name);
+        return value == null ? "no count of " + Visible.of(name) : Quantities.count(value) + " " + Visible.of(name);
     }
 
     /** All exact counts of an operation, such as {@code 216 bytes, 17 events}. */
@@ -123,9 +124,7 @@ final class BenchCountsText {
                     + rest);
         } else {
             out.println(others + " of " + findings.size() + " differ from " + file + rest + ". If that is intended:");
-            out.println("    "
-                    + String.join(
-                            " ", command.stream().map(CommandLineText::quoted).toList()) + " --accept");
+            out.println(command.stream().map(CommandLineText::quoted).collect(Collectors.joining(" ", "    ", "")));
         }
         if (otherJdk) {
             out.println("Allocated bytes were not checked, because the file has those of JDK " + jdk

@@ -147,6 +147,14 @@ final class BenchFlags {
                 .flatMap(Flag::value);
     }
 
+    /** All values of a flag that can be repeated, and takes lists with commas. */
+    List<String> values(String name) {
+        return flags.stream()
+                .filter(flag -> flag.name().equals(name))
+                .flatMap(flag -> Pattern.compile(",").splitAsStream(flag.value().orElseThrow()))
+                .toList();
+    }
+
     Optional<Integer> count(String name) {
         return value(name).map(Integer::valueOf);
     }

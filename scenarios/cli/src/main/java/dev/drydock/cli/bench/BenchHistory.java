@@ -7,7 +7,6 @@ import dev.drydock.cli.terminal.Exit;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.CommandLineText;
-import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.history.ResultHistory;
 import dev.drydock.report.block.Screen;
 import dev.drydock.report.block.Screen.Need;
@@ -18,8 +17,6 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 import picocli.CommandLine;
 
 /**
@@ -62,23 +59,10 @@ record BenchHistory(Path file, List<String> patterns, double margin, boolean jso
 
     private ResultHistory read() {
         try {
-            return ResultHistory.read(file, margin, wanted());
+            Predicate<String> wanted = BenchPatterns.any(patterns);
+            return ResultHistory.read(file, margin, each -> patterns.isEmpty() || wanted.test(each.name()));
         } catch (InputException e) {
             throw new InputException(Visible.of(e.getMessage()));
-        }
-    }
-
-    /** Matches a pattern anywhere in the name, as JMH does. */
-    private Predicate<Benchmark> wanted() {
-        try {
-            List<Pattern> compiled = patterns.stream().map(Pattern::compile).toList();
-            return benchmark -> compiled.isEmpty()
-                    || compiled.stream()
-                            .anyMatch(
-                                    pattern -> pattern.matcher(benchmark.name()).find());
-        } catch (PatternSyntaxException e) {
-            throw new InputException("a pattern must be a regular expression, not " + Visible.of(e.getPattern()) + ": "
-                    + e.getDescription());
         }
     }
 

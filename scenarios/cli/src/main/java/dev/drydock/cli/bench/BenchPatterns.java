@@ -1,5 +1,7 @@
 package dev.drydock.cli.bench;
 
+import java.util.Optional;
+import java.util.function.Predicate;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.protocol.text.ListText;
@@ -28,10 +30,18 @@ final class BenchPatterns {
 
     private BenchPatterns() {}
 
-    /** Fails if no benchmark of any build matches any of the patterns. */
-    static void check(List<String> patterns, List<Build> builds) {
+    /** Returns an error if no benchmark of any build matches any of the patterns. */
+    static Optional<String> mismatch(List<String> patterns, List<Build> builds) {
         SortedSet<String> names = new TreeSet<>();
         builds.forEach(build -> build.classPath().forEach(each -> names.addAll(benchmarks(each))));
+        return names.stream().anyMatch(any(patterns)) || patterns.isEmpty() || names.isEmpty()
+                ? Optional.empty()
+                : Optional.of("no benchmark has a name that matches " + String.join(" or ", patterns)
+                        + hint(patterns.getFirst(), names));
+    }
+
+    /** Matches the names that contain one of the patterns, as JMH does. */
+    static Predicate<String> any(List<String> patterns) {
         List<Pattern> compiled = new ArrayList<>();
         for (String pattern : patterns) {
             try {
@@ -41,13 +51,7 @@ final class BenchPatterns {
                         + e.getDescription() + " at character " + (e.getIndex() + 1));
             }
         }
-        boolean matches = names.stream()
-                .anyMatch(name ->
-                        compiled.stream().anyMatch(each -> each.matcher(name).find()));
-        if (!patterns.isEmpty() && !names.isEmpty() && !matches) {
-            throw new InputException("no benchmark has a name that matches " + String.join(" or ", patterns)
-                    + hint(patterns.getFirst(), names));
-        }
+        return name -> compiled.stream().anyMatch(each -> each.matcher(name).find());
     }
 
     private static String hint(String pattern, SortedSet<String> names) {

@@ -61,7 +61,10 @@ final class BenchResults implements Consumer<BenchmarkOutcome> {
         if (json && result.isPresent()) {
             out.println(ResultJson.write(result.get()));
             out.flush();
-            return;
+            // JSON has no place for the cause of a slowdown, or for what was left out.
+            if (outcome instanceof Compared compared && compared.reasons().isEmpty()) {
+                return;
+            }
         }
         PrintWriter to = textStream();
         to.print(text.of(outcome));

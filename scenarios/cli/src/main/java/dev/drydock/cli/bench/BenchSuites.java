@@ -1,5 +1,6 @@
 package dev.drydock.cli.bench;
 
+import dev.drydock.protocol.InputException;
 import dev.drydock.regression.Build;
 import dev.drydock.regression.turns.BenchmarkJava;
 import dev.drydock.regression.turns.JmhCommand;
@@ -23,7 +24,9 @@ record BenchSuites(BenchFlags flags, Consumer<String> notes) implements BenchSub
 
     @Override
     public Started start(List<Build> builds, Path log) {
-        BenchPatterns.check(flags.patterns(), builds);
+        BenchPatterns.mismatch(flags.patterns(), builds).ifPresent(error -> {
+            throw new InputException(error);
+        });
         BenchmarkJava java = BenchMachine.java(flags, builds, OptionalInt.empty(), notes);
         JmhRace race = JmhRace.start(
                 builds.stream().map(Side::of).toList(), new JmhCommand(java, flags.words()), log, new Random());

@@ -44,7 +44,7 @@ record BenchSummary(
 
     /** A shard that was given nothing to compare leaves nothing out. */
     private boolean isNothingCompared() {
-        return (!outcomes.isEmpty() || (unmatched > 0 && !leftToOtherShards))
+        return !leftToOtherShards
                 && compared().stream()
                         .map(Compared::result)
                         .allMatch(result ->

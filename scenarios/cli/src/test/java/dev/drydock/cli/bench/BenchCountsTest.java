@@ -1,5 +1,8 @@
 package dev.drydock.cli.bench;
 
+import dev.drydock.regression.Benchmark;
+import java.util.TreeMap;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -12,6 +15,18 @@ import org.junit.jupiter.api.io.TempDir;
 
 class BenchCountsTest {
     @Test
+    void aBenchmarkStaysGuardedWhenItsParametersChange(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("counts.json"), """
+                {"jdk": 25, "counts": [{"benchmark": "A.a", "params": {"n": "1"}, "counts": {"bytes": 16}}]}
+                """);
+        BenchCounts counts = new BenchCounts(file, false, new BenchFlags(), null, null, null);
+
+        assertThat(List.of(Map.of("n", "1"), Map.of("n", "2"), Map.of("n", "1", "m", "1")))
+                .map(params -> counts.isWanted(new Benchmark("A.a", "", new TreeMap<>(params))))
+                .containsExactly(true, false, true);
+    }
+
+    @Test
     void anExcludedBenchmarkIsNotRemoved(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("counts.json"), """
                 {"jdk": 25, "counts": [{"benchmark": "A.a", "counts": {"bytes": 16}}]}
@@ -20,7 +35,10 @@ class BenchCountsTest {
         assertThat(new BenchCounts(file, false, flags, null, null, null).removed(List.of()))
                 .hasSize(1);
 
-        flags.add("-e", () -> Optional.of("A.a"));
+        flags.add("-e", () -> Optional.of("B.b"));
+        assertThat(new BenchCounts(file, false, flags, null, null, null).removed(List.of()))
+                .hasSize(1);
+        flags.add("-e", () -> Optional.of("C.c,A.a"));
         assertThat(new BenchCounts(file, false, flags, null, null, null).removed(List.of()))
                 .isEmpty();
     }
