@@ -45,7 +45,7 @@ final class BenchAnswerOptions {
     @Option(
             names = "--save",
             paramLabel = "FILE",
-            description = "Append each result to FILE, as one line of" + " JSON.")
+            description = "Append each finished comparison to FILE as one line of JSON.")
     private Path save;
 
     @Option(names = "--json", description = "Print the results as JSON Lines instead of a table.")

@@ -51,7 +51,7 @@ import picocli.CommandLine.Spec;
         exitCodeList = {
             "0:performance is unchanged or has improved",
             "1:a benchmark got slower or failed, or its counts changed",
-            "3:nothing was compared, or a build failed",
+            "3:no comparison finished, or a build failed",
             "130:stopped by Ctrl-C (143 for SIGTERM); results so far are printed"
         },
         footer = {
@@ -177,6 +177,9 @@ public final class BenchCommand implements Callable<Integer> {
         }
         checkOptions();
         if (peers) {
+            if (counts != null) {
+                note("warning: --counts is not checked with --peers: run it as a separate command");
+            }
             flags.check();
             return new BenchPeers(spec.commandLine(), flags).run(builds(false));
         }
@@ -219,10 +222,9 @@ public final class BenchCommand implements Callable<Integer> {
         if (accept && counts == null) {
             throw new InputException("--accept needs --counts FILE, the file to write to");
         }
-        if (Stream.of(against != null, counts != null, peers).filter(given -> given).count() > 1) {
+        if (against != null && (counts != null || peers)) {
             throw new InputException((peers ? "--peers compares with other projects" : "--counts compares with a file")
-                    + (against == null ? " and --counts with a file" : " and --against with a build")
-                    + ": remove one of them");
+                    + " and --against with a build: remove one of them");
         }
         if (against != null) {
             return;

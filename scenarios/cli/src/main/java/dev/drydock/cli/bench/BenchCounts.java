@@ -153,7 +153,7 @@ final class BenchCounts {
     private CountsCheck checkOn(int jdk, boolean hasScenarios) {
         int own = BenchmarkJava.own().feature();
         if (hasScenarios && jdk != own && (accept || jdk == accepted.jdk())) {
-            throw new InputException("scenarios run on JDK " + own + " and the benchmarks on JDK " + jdk
+            text.note("warning: scenarios run on JDK " + own + " and the benchmarks on JDK " + jdk
                     + ", but a file of counts is for one JDK: use a separate file for the scenarios");
         }
         if (accept && accepted.jdk() != jdk && !accepted.all().isEmpty() && (!isWholeFile() || flags.has("e"))) {
