@@ -128,6 +128,14 @@ class LiveVerdictTest {
     }
 
     @Test
+    void latenciesDoNotPassWithoutTheShareThatTheyLeaveOut() {
+        for (String lost : List.of(Measures.LOST, Measures.LOST_OPERATIONS, "db." + Measures.LOST)) {
+            assertThat(summary(RUN, single(CLOSE, GAP, RATE, compared(lost, 3, 0.1, Status.OUTSIDE))))
+                    .contains("✗ The simulation is off for the share of");
+        }
+    }
+
+    @Test
     void aMeasureWithoutARatioIsNotPassedOver() {
         Compared none = new Compared(
                 Measures.THROUGHPUT,

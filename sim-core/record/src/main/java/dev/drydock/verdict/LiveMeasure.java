@@ -39,10 +39,10 @@ public record LiveMeasure(Measure measure, List<Compared> variants, boolean ever
 
     /** Of further services and of workloads, whose names come before these. */
     private static final List<String> OWNED =
-            List.of("sojourn.p50", "sojourn.p99", Measures.GOODPUT, Measures.CPU, Measures.THROTTLED);
+            List.of("sojourn.p50", "sojourn.p99", Measures.GOODPUT, Measures.LOST, Measures.CPU, Measures.THROTTLED);
 
     /**
-     * Returns the measures that the run asks about, those of discovery, the usual ones, then those of
+     * Returns the measures that the run asks about, those of discovery, the usual ones, losses, then those of
      * further services and of containers.
      */
     public static List<LiveMeasure> of(RunRecord live, LiveComparison comparison) {
@@ -50,6 +50,7 @@ public record LiveMeasure(Measure measure, List<Compared> variants, boolean ever
                         MeasureOrder.asked(live).stream(),
                         occurring(DISCOVERY.stream(), comparison),
                         USUAL.stream().flatMap(name -> Measures.named(name).stream()),
+                        occurring(Stream.of(Measures.LOST, Measures.LOST_OPERATIONS), comparison),
                         occurring(owned(comparison), comparison))
                 .flatMap(measures -> measures)
                 .distinct()
