@@ -92,6 +92,44 @@ class ModelFileTest {
     }
 
     @Test
+    void aLoadInTheModelRefersToTheScenariosServersToo() throws Exception {
+        Files.writeString(file, """
+                scenario: x
+                model: models/here.yaml
+                services:
+                  api: { traffic: {}, work: 8ms, balancer: { policy: random }, calls: [{ service: db }] }
+                  db: { work: 8ms, balancer: { policy: random } }
+                """);
+        Files.writeString(
+                folder.resolve("models/here.yaml"),
+                "services: { api: &a { work: 10ms, traffic: { arrivals: { poisson: 5/s }, load: 60% } }, db: *a }");
+
+        assertThat(load().services())
+                .extracting(service -> service.traffic().orElseThrow().load().orElseThrow())
+                .allSatisfy(load -> assertThat(load).isCloseTo(0.75, within(1e-12)));
+    }
+
+    @Test
+    void aParameterOfATimeCanBeSetOrSweptWhateverShapeWasFitted() throws Exception {
+        String key = "nodes.disk.sync.lognormal.p99";
+        for (String fitted : List.of("4ms", "{ exponential: 4ms }", "{ lognormal: { median: 2ms, p99: 3ms } }")) {
+            Files.writeString(folder.resolve("models/here.yaml"), MODEL.replace("{ exponential: 4ms }", fitted));
+            String median = fitted.contains("median") ? "2ms" : "1ms";
+            Scenario wanted = load("nodes.disk.sync={ lognormal: { median: " + median + ", p99: 9ms } }");
+            for (String way : List.of("K=9ms", "sweep.K=[9ms]", "sweep={ points: [{ K: 9ms }] }")) {
+                ScenarioLoader.Loaded loaded =
+                        LOADER.load(ScenarioText.read(file), List.of(Setting.parse(way.replace("K", key))));
+                ScenarioLoader.Loaded stored = LOADER.load(new ScenarioText("run", LOADER.print(loaded)), List.of());
+
+                assertThat(List.of(loaded, stored))
+                        .extracting(each -> each.variants().getFirst().scenario().nodes())
+                        .containsOnly(wanted.nodes());
+            }
+        }
+        assertThat(load("nodes.cpu.start.exponential=1s")).isEqualTo(load("nodes.cpu.start={ exponential: 1s }"));
+    }
+
+    @Test
     void theScenarioAsResolvedNeedsItsModelNoMore() throws Mistakes {
         Scenario scenario = load();
         String resolved = LOADER.print(scenario);

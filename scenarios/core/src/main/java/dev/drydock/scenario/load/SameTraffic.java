@@ -53,7 +53,7 @@ final class SameTraffic {
         if (traffic.flatMap(TrafficSpec::load).isEmpty()) {
             return service;
         }
-        double slower = offered(service) / offered(plain);
+        double slower = offered(service) / offered(plain.withTraffic(traffic));
         TrafficSpec same = new TrafficSpec(
                 traffic.get().arrivals(),
                 traffic.get().load().map(load -> load * slower),

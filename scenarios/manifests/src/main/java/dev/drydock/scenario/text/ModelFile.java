@@ -1,5 +1,6 @@
 package dev.drydock.scenario.text;
 
+import java.util.regex.Matcher;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -27,6 +28,10 @@ final class ModelFile {
     private static final Pattern MERGED =
             Pattern.compile("network|nodes|nodes\\.(disk|cpu|clock)|services|services\\.[^.]+(\\.(balancer|servers))?");
 
+    /** A parameter of a time that can be fitted. The groups are the map that has the time, and its key. */
+    private static final Pattern PARAMETER = Pattern.compile(
+            "(network|(?:nodes|services)\\..+)\\.(work|latency|betweenZones|jitter|sync|start|per[A-Z]\\w+)\\..+");
+
     private final ScenarioText scenario;
     private final Document document;
 
@@ -45,7 +50,7 @@ final class ModelFile {
      */
     static Optional<ScenarioText> layOver(
             MappingNode root, List<Setting> settings, ScenarioText scenario, Document document) throws Mistakes {
-        Optional<Node> name = taken(root);
+        Optional<Node> name = taken(root, KEY);
         for (Setting setting : settings) {
             if (setting.path().equals(KEY)) {
                 name = Optional.of(setting.value().node());
@@ -55,20 +60,52 @@ final class ModelFile {
             return Optional.empty();
         }
         ScenarioText model = new ModelFile(scenario, document).read(name.get());
-        merge(root, checked(model), "");
+        MappingNode values = checked(model);
+        settings.forEach(setting -> giveWay(values, setting.path()));
+        scenario.unmodelled(settings).root().under("sweep").ifPresent(sweep -> giveWay(values, sweep));
+        merge(root, values, "");
         return Optional.of(model);
+    }
+
+    /** Gives way to the keys of a sweep and of its points. */
+    private static void giveWay(MappingNode model, YamlValue swept) {
+        swept.entries().keySet().forEach(path -> giveWay(model, path));
+        swept.entries().values().forEach(value -> giveWay(model, value));
+        swept.elements().forEach(value -> giveWay(model, value));
+    }
+
+    /** Removes a time from the model if its distribution lacks the parameter that is to be set. */
+    private static void giveWay(MappingNode model, String path) {
+        Matcher time = PARAMETER.matcher(path);
+        if (time.matches() && at(model, path) == null && at(model, time.group(1)) instanceof MappingNode map) {
+            taken(map, time.group(2));
+        }
+    }
+
+    /** Returns the value at a path, or the first list on it; null if there is none. */
+    private static Node at(Node root, String path) {
+        Node node = root;
+        for (String step : KeyPath.steps(path.split("\\[", 2)[0])) {
+            node = node instanceof MappingNode map
+                    ? entry(map, step).map(NodeTuple::getValueNode).orElse(null)
+                    : null;
+        }
+        return node;
+    }
+
+    private static Optional<NodeTuple> entry(MappingNode map, String key) {
+        return map.getValue().stream().filter(each -> keyOf(each).equals(key)).findFirst();
     }
 
     /** Removes the name of a model from the tree without applying the model. Always returns empty. */
     static Optional<ScenarioText> leaveOut(MappingNode root) {
-        taken(root);
+        taken(root, KEY);
         return Optional.empty();
     }
 
-    private static Optional<Node> taken(MappingNode root) {
+    private static Optional<Node> taken(MappingNode root, String key) {
         List<NodeTuple> others = new ArrayList<>(root.getValue());
-        Optional<NodeTuple> named =
-                others.stream().filter(tuple -> keyOf(tuple).equals(KEY)).findFirst();
+        Optional<NodeTuple> named = entry(root, key);
         named.ifPresent(others::remove);
         root.setValue(others);
         return named.map(NodeTuple::getValueNode);
@@ -121,9 +158,7 @@ final class ModelFile {
         for (NodeTuple tuple : from.getValue()) {
             String key = keyOf(tuple);
             String below = YamlValue.join(path, key);
-            Optional<NodeTuple> own = into.getValue().stream()
-                    .filter(each -> keyOf(each).equals(key))
-                    .findFirst();
+            Optional<NodeTuple> own = entry(into, key);
             boolean foreign =
                     own.isEmpty() && (below.equals("nodes") || path.equals("services") || below.equals("services"));
             if (foreign) {
