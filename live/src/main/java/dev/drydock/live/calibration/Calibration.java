@@ -56,6 +56,7 @@ public final class Calibration {
     /**
      * A service as its scenario has it.
      *
+     * @param work empty if a trace contains it
      * @param latency between a balancer and a server
      * @param simulated service times in a simulation of the same trials, by the server's process, such as {@code api-s2}
      * @param faulted the processes that a fault can hit
@@ -64,8 +65,9 @@ public final class Calibration {
      */
     public record Service(
             String name,
-            Delays work,
+            Optional<Delays> work,
             Optional<Delays> latency,
+            Optional<Delays> betweenZones,
             Map<String, Sampled> simulated,
             Set<String> faulted,
             Map<String, Double> steady,
@@ -147,6 +149,9 @@ public final class Calibration {
             if (isSwept(entry.path())) {
                 entries.remove(entry);
                 missing.add(entry.path() + " is not in the model, because the sweep sets it.");
+            } else if (entry.path().equals("network.jitter") && given.parts().containsKey(Kind.ONE_WAY)) {
+                missing.add("The fitted network.jitter does not apply to " + given.parts().get(Kind.ONE_WAY)
+                        + ", so these links are too fast in the simulation.");
             }
         }
         return new Result(entries, missing, costs.checks());
@@ -271,6 +276,10 @@ public final class Calibration {
 
     private void work(Service service) {
         String path = "services." + service.name() + ".work";
+        if (service.work().isEmpty()) {
+            missing.add(path + " is not in the model, because the trace contains the work of each request.");
+            return;
+        }
         List<Sampled> work = sampled.stream()
                 .filter(each -> each.kind() == Kind.WORK && !each.quantiles().isEmpty())
                 .filter(each -> service.simulated().containsKey(each.subject()))
@@ -292,7 +301,7 @@ public final class Calibration {
                 "service times, scaled to speed 1",
                 FEWEST,
                 () -> steady.map(Fit::of)
-                        .orElseGet(() -> Fit.of(service.work(), (own, ratio) -> own * ratio, ratios, count)));
+                        .orElseGet(() -> Fit.of(service.work().orElseThrow(), (own, ratio) -> own * ratio, ratios, count)));
         if (service.timedOut() >= MANY_TIMEOUTS && count >= FEWEST && !isSwept(path)) {
             missing.add(String.format(
                     Locale.ROOT,
@@ -320,10 +329,11 @@ public final class Calibration {
                 .filter(each -> each.kind() == Kind.PROXY && each.subject().matches(Pattern.quote(name) + "-b\\d+"))
                 .map(each -> each.stretched(0.5))
                 .toList();
-        fitSum(
-                "services." + name + ".balancer.latency",
-                PooledDurations.of(proxies, Kind.PROXY),
-                service.latency(),
-                "one-way balancer delays");
+        Optional<PooledDurations> beyond = PooledDurations.of(proxies, Kind.PROXY);
+        String about = "one-way balancer delays";
+        fitSum("services." + name + ".balancer.latency", beyond, service.latency(), about);
+        if (service.betweenZones().isPresent()) {
+            fitSum("services." + name + ".balancer.betweenZones", beyond, service.betweenZones(), about);
+        }
     }
 }

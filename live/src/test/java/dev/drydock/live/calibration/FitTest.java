@@ -89,7 +89,8 @@ class FitTest {
                 Optional.of(Delays.of(100_000)),
                 List.of(new Calibration.Service(
                         "api",
-                        Delays.of(8_000_000),
+                        Optional.of(Delays.of(8_000_000)),
+                        Optional.empty(),
                         Optional.empty(),
                         Map.of(
                                 "api-s1",

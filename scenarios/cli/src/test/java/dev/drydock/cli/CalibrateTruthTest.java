@@ -115,9 +115,10 @@ class CalibrateTruthTest {
         String api = SERVICE.formatted("{ poisson: 30/s }", "{ exponential: 50ms }", "speed: 1", "random")
                 + "    caller: { timeout: 100ms }\n";
         String web = api.replace("services:\n  api", "  web");
-        String patient = web.replace("web", "db").replace("100ms", "2s");
+        String patient = "services:\n  db: { work: 1ms, balancer: { policy: random, latency: 1ms } }\n";
+        api = api.replace("services:\n", patient) + "    calls: [{ service: db }]\n";
         Path live = folder.resolve("live");
-        PretendedLiveRun.write(file("scenario", HEAD + api + web + patient), file("truth", "{}"), live, 0);
+        PretendedLiveRun.write(file("scenario", HEAD + api + web), file("truth", "{}"), live, 0);
 
         Done done = drydock("calibrate", live);
 
@@ -125,6 +126,37 @@ class CalibrateTruthTest {
         assertThat(done.err().replaceAll("\\s+", " "))
                 .contains("services.api.work may be too short", "services.web.work may be too short")
                 .doesNotContain("services.db.work may be too short");
+    }
+
+    @Test
+    @Tag("simulation")
+    void otherSourcesOfWorkAndDelayAreFittedOrNamed() throws Exception {
+        String zones = SERVICE.formatted("{ poisson: 30/s }", "1ms", "zone: b", "random, zones: a, betweenZones: 3ms");
+        assertThat(check(zones, "services: { api: { balancer: { latency: 3ms, betweenZones: 4ms } } }", 0))
+                .containsExactly("work", "latency", "betweenZones");
+
+        String trace = "{ trace: { times: %s, works: %s } }"
+                .formatted(IntStream.range(0, 50).mapToObj(i -> 100 * i + "ms").toList(), Collections.nCopies(50, "5ms"));
+        assertThat(check(SERVICE.formatted(trace, "", "speed: 1", "random").replace("work: \n", "\n"), "{}", 0))
+                .containsExactly("latency");
+        assertThat(folder.resolve("model2.yaml")).content().contains("because the trace contains");
+
+        String links = GROUP.formatted("raft", "")
+                .replace("jitter", "links: [{ from: n1, to: n2, latency: 2ms }], jitter");
+        check(links, GROUP_TRUTH.formatted("1ms"), 0);
+        assertThat(folder.resolve("model3.yaml")).content().contains("does not apply to network.links");
+    }
+
+    @Test
+    @Tag("simulation")
+    void lossesThatTheGoodputHidesAreInTheVerdict() throws Exception {
+        String api = SERVICE.formatted("{ constant: 400/s }", "9ms..11ms", "faults: []", "round-robin");
+        String text = HEAD.replace("trials: 2", "trials: 3") + api + api.replace("services:\n  api", "  web");
+        Path lossy = file("scenario", text.replace("[]", "[{ at: 2s, for: 280ms, crash: s1 }]"));
+        LiveFiles live = PretendedLiveRun.write(lossy, file("truth", "{}"), folder.resolve("live"), 0);
+
+        assertThat(compare(live, file("other", text), "{}").out())
+                .containsIgnoringWhitespaces("off for the share of lost requests and the share of lost requests in web");
     }
 
     @Test
@@ -482,7 +514,8 @@ class CalibrateTruthTest {
         Optional<Distribution> times = switch (key) {
             case "work" -> Optional.of(scenario.services().get(service).work());
             case "latency" -> scenario.services().get(service).balancer().latency();
-            case "jitter" -> scenario.network().jitter();
+            case "betweenZones" -> scenario.services().get(service).balancer().betweenZones();
+                    case "jitter" -> scenario.network().jitter();
             case "sync" -> scenario.nodes().orElseThrow().disk().sync();
             case "perMessage" -> scenario.nodes().orElseThrow().cpu().perMessage();
             case "perRequest" -> scenario.nodes().orElseThrow().cpu().perRequest();

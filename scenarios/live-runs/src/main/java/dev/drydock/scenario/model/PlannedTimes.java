@@ -1,5 +1,7 @@
 package dev.drydock.scenario.model;
 
+import dev.drydock.sim.service.spec.TrafficSpec;
+import dev.drydock.scenario.run.MeasuredLoad;
 import dev.drydock.engine.server.Discipline;
 import dev.drydock.live.calibration.Calibration.Given;
 import dev.drydock.live.calibration.Calibration.Service;
@@ -48,6 +50,9 @@ public final class PlannedTimes {
             Scenario scenario = loaded.variants().get(i).scenario();
             run.variants().get(i).trials().forEach(trial -> work.add(scenario.trial(protocols), trial));
             scenario.nodes().ifPresent(nodes -> addParts(nodes, parts));
+            if (scenario.network().links().stream().anyMatch(link -> link.oneWay().isPresent())) {
+                parts.put(Kind.ONE_WAY, "network.links[].latency");
+            }
         }
         return new Given(
                 loaded.scenario().network().jitter().map(PlannedTimes::delays),
@@ -65,12 +70,14 @@ public final class PlannedTimes {
     private static Service service(ServiceSpec service, RunRecord run, Loaded loaded, SimulatedWork work) {
         String name = service.name();
         Set<String> faulted = new HashSet<>();
+        boolean traced = false;
         // 0 for a server whose times are not the service's own work at one speed.
         Map<String, Double> speeds = new HashMap<>();
         for (ServiceSpec each : loaded.variants().stream()
                 .flatMap(variant -> variant.scenario().services().stream())
                 .filter(other -> other.name().equals(name))
                 .toList()) {
+            traced |= each.traffic().filter(TrafficSpec::containsWork).isPresent();
             List<ServerSpec> servers = each.servers().servers();
             each.servers().faults().stream()
                     .flatMap(fault -> fault.servers().candidates(servers).stream())
@@ -86,11 +93,12 @@ public final class PlannedTimes {
             }
         }
         speeds.entrySet().removeIf(each -> each.getValue() == 0 || faulted.contains(each.getKey()));
-        String prefix = name.equals(loaded.scenario().services().getFirst().name()) ? "" : name + ".";
+        String prefix = MeasuredLoad.prefix(loaded.scenario().services(), name);
         return new Service(
                 name,
-                delays(service.work()),
+                traced ? Optional.empty() : Optional.of(delays(service.work())),
                 service.balancer().latency().map(PlannedTimes::delays),
+                service.balancer().betweenZones().map(PlannedTimes::delays),
                 work.of(name),
                 faulted,
                 work.timedEachAttempt(name, speeds.keySet()) ? speeds : Map.of(),
