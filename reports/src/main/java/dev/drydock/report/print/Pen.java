@@ -126,4 +126,19 @@ record Pen(double scale) {
     static Color faint(String colour) {
         return new Color(0x1f000000 | (Color.decode(colour).getRGB() & 0xffffff), true);
     }
+
+    /** Returns a marker that is only a text, which ends this far to the left of its point. */
+    Marker label(String text, double textSize, double gap) {
+        return new Marker() {
+            @Override
+            public void paint(Graphics2D chart, double x, double y, int size) {
+                Graphics2D graphics = (Graphics2D) chart.create();
+                graphics.setClip(null);
+                graphics.setColor(INK);
+                graphics.setFont(font(Font.PLAIN, textSize));
+                graphics.drawString(text, (int) x - pixels(gap + width(text, textSize)), (int) y + pixels(textSize / 3));
+                graphics.dispose();
+            }
+        };
+    }
 }

@@ -63,6 +63,9 @@ final class PlotChart {
     private final Ruler x;
     private final Ruler y;
 
+    /** The row names that are drawn here, since XChart rejects long labels; empty if there are so many that it must thin them. */
+    private final List<String> names;
+
     /** Pixels from one tick to the next. */
     private double xStep;
 
@@ -81,6 +84,10 @@ final class PlotChart {
                 : ROW * plot.rowHeight() * Math.clamp(plot.y().rows().size() + 0.2, 1.2, MOST_ROWS + 0.2);
         x = new Ruler(whole.x(), 0.8 * width, true);
         y = new Ruler(plot.y(), height, false);
+        names = plot.y().rows().stream()
+                .filter(any -> plot.y().rows().size() <= MOST_ROWS)
+                .map(name -> plain(Lettering.fitted(name, TEXT, 0.55 * width)))
+                .toList();
         String below = index == whole.plots().size() - 1 ? whole.x().title() : "";
         chart = pen.chart(
                 width + 2 * BORDER,
@@ -127,6 +134,11 @@ final class PlotChart {
         return text.replaceAll("\\p{Cntrl}", " ") + (text.endsWith("$") ? " " : "");
     }
 
+    /** Returns the pixels that row names need beside the axis. */
+    int namesWidth() {
+        return pen.pixels(names.stream().mapToDouble(name -> pen.width(name, TEXT)).reduce(0, Math::max));
+    }
+
     /** Sets the ranges and ticks, given the width of the vertical axis in pixels. */
     void fit(int left) {
         double xPadding = pen.pixels(PADDING);
@@ -149,11 +161,9 @@ final class PlotChart {
         Map<Double, String> labels = new HashMap<>();
         return tick -> {
             if (!labels.containsKey(tick)) {
-                String text = tick < low || tick > high ? "" : ruler.label(tick);
-                String label = text.isEmpty() ? " " : plain(Lettering.fitted(text, TEXT, 0.55 * width));
-                if (ruler.equals(x) || tick < low + 2 || plot.y().rows().size() > MOST_ROWS) {
-                    label = VariantWords.shortened(label, LONGEST_CHECKED);
-                }
+                boolean blank = tick < low || tick > high || (ruler.equals(y) && !names.isEmpty());
+                String text = blank ? "" : ruler.label(tick);
+                String label = text.isEmpty() ? " " : VariantWords.shortened(plain(text), LONGEST_CHECKED);
                 for (int n = labels.containsValue(label) ? labels.size() : 0; n > 0; n /= INVISIBLE.length()) {
                     label += INVISIBLE.charAt(n % INVISIBLE.length());
                 }
@@ -163,8 +173,11 @@ final class PlotChart {
         };
     }
 
-    /** Adds the faults, then all intervals and curves, then all markers. */
+    /** Adds the row names and faults, then all intervals and curves, then all markers. */
     void addLines() {
+        for (int row = 0; row < names.size(); row++) {
+            mark(new double[] {x.low(), y.of(row)}, pen.label(names.get(row), TEXT, 2 * PADDING + 1));
+        }
         for (Estimate span : spans) {
             box(span, y.low() - 1, y.high() + 1, Pen.faint(Look.VERMILION));
         }

@@ -65,6 +65,16 @@ class PngTest {
     }
 
     @Test
+    void theLowestRowHasItsWholeName() {
+        List<Long> ink = IntStream.of(20, 30)
+                .mapToObj(length -> Scale.rows(List.of("n1", "l".repeat(length))))
+                .map(rows -> count(draw(TEN, new Plot("", rows, List.of())), Picture.INK))
+                .toList();
+
+        assertThat(ink.getLast()).isGreaterThan(ink.getFirst() + 100);
+    }
+
+    @Test
     void percentilesAreLabelledInNines() {
         Ruler ruler = new Ruler(scale(Kind.PERCENTILE, 0, 99.95), 300, true);
 
