@@ -84,6 +84,14 @@ class ComparisonTest {
     }
 
     @Test
+    void aPageNamesRankingsAsItsChartsDoAndKeepsUnitsWithTheirNumbers() {
+        assertThat(HtmlReport.render(SampleServices.comparedAndSwept()))
+                .contains("<h3>Arrival rate: 500/s</h3>")
+                .doesNotContain("<h3>poisson")
+                .containsPattern("<figcaption[^<]*95\u00a0%");
+    }
+
+    @Test
     void aMeasureThatNobodyHasRanksNobodyAndIsSaid() {
         RunRecord run = SampleServices.compared();
         Comparing terms = new Comparing(POLICY, "db.sojourn.p99", "", "", "", List.of());

@@ -1,5 +1,6 @@
 package dev.drydock.report.comparison;
 
+import dev.drydock.report.figure.Labels;
 import static j2html.TagCreator.code;
 import static j2html.TagCreator.div;
 import static j2html.TagCreator.each;
@@ -63,9 +64,13 @@ public final class ComparisonSection {
                         .withClass("ranking");
     }
 
+    private DomContent heading(Contest contest) {
+        return iff(!contest.label().isEmpty(), h3(new Labels(run).ofRanking(contest.records())));
+    }
+
     private DomContent compared(Contest contest) {
         return div(
-                iff(!contest.label().isEmpty(), h3(contest.label())),
+                heading(contest),
                 ties(contest),
                 iff(contest.rows().size() > 2 && contest.rows().size() <= MAX_IN_GRID, grid(contest)));
     }
@@ -81,7 +86,7 @@ public final class ComparisonSection {
                         each(
                                 contests,
                                 contest -> div(
-                                        html.of(rankings.before(contest)),
+                                        heading(contest),
                                         contest.comparison().isPresent()
                                                 ? ranked(rankings, contest)
                                                 : PageFrame.nothing(),

@@ -70,7 +70,7 @@ public final class RankingBlocks {
     }
 
     /** Returns the heading of one of several rankings. */
-    List<Block> before(Contest contest) {
+    private static List<Block> before(Contest contest) {
         return contest.label().isEmpty() ? List.of() : List.of(new Block.Heading(contest.label()));
     }
 

@@ -1,11 +1,11 @@
 package dev.drydock.report.curves;
 
+import dev.drydock.report.figure.Labels;
 import static j2html.TagCreator.div;
 import static j2html.TagCreator.each;
 import static j2html.TagCreator.h2;
 import static j2html.TagCreator.label;
 import static j2html.TagCreator.option;
-import static j2html.TagCreator.p;
 import static j2html.TagCreator.section;
 import static j2html.TagCreator.select;
 import static j2html.TagCreator.text;
@@ -44,19 +44,18 @@ public final class LatencySection {
      * @param contests the comparisons of the run, each of which gets a chart
      */
     public static DomContent of(RunRecord run, PageData data, List<Contest> contests) {
-        List<View> views = views(data, contests);
+        List<View> views = views(run, data, contests);
         if (views.isEmpty()) {
             return PageFrame.nothing();
         }
         return section(
                 h2("Latency"),
                 PageFrame.note(data.choice()),
-                p(counted(run) + leftOut(run)
+                PageFrame.note(counted(run) + leftOut(run)
                                 + " Lines combine all trials; a point with whiskers shows the mean of that"
                                 + " percentile across trials, with its "
                                 + Quantities.percent(Variants.confidence(run))
-                                + " confidence interval.")
-                        .withClass("note"),
+                                + " confidence interval."),
                 div(label(
                                 text("Show "),
                                 select(each(views, view -> option(view.name()).withValue(view.value())))
@@ -83,7 +82,7 @@ public final class LatencySection {
                         + " delays.";
     }
 
-    private static List<View> views(PageData data, List<Contest> contests) {
+    private static List<View> views(RunRecord run, PageData data, List<Contest> contests) {
         List<View> views = new ArrayList<>();
         TreeSet<String> operations = new TreeSet<>(KNOWN_ORDER);
         data.variants()
@@ -92,7 +91,7 @@ public final class LatencySection {
             if (contests.size() > 1 && data.choice().isEmpty()) {
                 contests.forEach(contest -> views.add(new View(
                         "operation:" + joined(contest.variants()) + ":" + operation,
-                        Titles.ofTime(operation) + ", " + contest.label())));
+                        Titles.ofTime(operation) + ", " + new Labels(run).ofRanking(contest.records()))));
             } else if (data.variants().size() > 1) {
                 views.add(new View(
                         "operation::" + operation,

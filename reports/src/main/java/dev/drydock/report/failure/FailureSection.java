@@ -1,5 +1,6 @@
 package dev.drydock.report.failure;
 
+import dev.drydock.report.figure.Labels;
 import static j2html.TagCreator.b;
 import static j2html.TagCreator.details;
 import static j2html.TagCreator.div;
@@ -78,11 +79,12 @@ public final class FailureSection {
     /** The drawing of histories that are not linearizable; empty if the record has none. */
     public Optional<ConflictFigure> conflicts() {
         SortedMap<String, String> places = Places.of(run);
+        List<String> names = new Labels(run).variants();
         return drawn.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new ConflictFigure(drawn.stream()
                         .map(failure -> new ConflictFigure.Shown(
-                                failure.label(),
+                                names.size() == 1 ? "" : names.get(failure.variant()),
                                 failure.first().orElseThrow().conflict(),
                                 Places.named(
                                         places, failure.first().orElseThrow().faults())))
@@ -107,8 +109,9 @@ public final class FailureSection {
                         PageFrame.sentence(LineBreaks.unbroken(answer)).withClass("answer"),
                         own ? PageFrame.nothing() : picture,
                         conflicts().map(this::history).orElse(PageFrame.nothing()),
+                        each(rest.stream().limit(1).map(this::failure)),
                         CureSection.of(run),
-                        each(rest.subList(0, open), this::failure),
+                        each(rest.stream().limit(open).skip(1).map(this::failure)),
                         iff(
                                 open < rest.size(),
                                 details(summary("More failures"), each(rest.subList(open, rest.size()), this::failure))

@@ -1,5 +1,7 @@
 package dev.drydock.report.figure;
 
+import dev.drydock.record.VariantRecord;
+import dev.drydock.verdict.Ranking;
 import dev.drydock.record.FigureOptions;
 import dev.drydock.record.FigureOptions.Axis;
 import dev.drydock.record.Measure;
@@ -114,6 +116,11 @@ public final class Labels {
                 .toList();
         boolean ranked = run.comparing() != null && keys.size() == 1;
         return ranked || names.stream().distinct().count() < names.size() ? brief : names;
+    }
+
+    /** Returns the name of the ranking of these variants; empty if the run has no other. */
+    public String ofRanking(List<VariantRecord> variants) {
+        return of(Ranking.sharedSettings(run.comparing(), variants.getFirst()));
     }
 
     /** Returns a matrix with its keys and values in words. */

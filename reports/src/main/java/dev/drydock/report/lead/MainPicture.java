@@ -1,5 +1,6 @@
 package dev.drydock.report.lead;
 
+import dev.drydock.report.wording.LineBreaks;
 import static j2html.TagCreator.div;
 import static j2html.TagCreator.each;
 import static j2html.TagCreator.figcaption;
@@ -137,7 +138,7 @@ public final class MainPicture {
         return figure(
                         drawing(panels, "wide", WIDE, WIDE / panels.charts().size()),
                         drawing(panels.startingWith(first), "narrow", NARROW, NARROW),
-                        figcaption(panels.title() + ". " + panels.details().strip())
+                        figcaption(LineBreaks.unbroken(panels.title() + ". " + panels.details().strip()))
                                 .withClass("note"))
                 .withClass("lead");
     }

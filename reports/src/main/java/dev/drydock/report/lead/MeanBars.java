@@ -59,7 +59,7 @@ final class MeanBars {
                 String name = references.isEmpty() ? "" : "Reference, not ranked";
                 List<Line> lines = List.of(bars(ranked), new Line(name, Line.Style.POINTS, REFERENCE, references));
                 Scale names = Scale.rows(rows.stream().map(Contest.Row::name).toList());
-                plots.add(new Plot(contest.label(), names, lines));
+                plots.add(new Plot(labels.ofRanking(contest.records()), names, lines));
             }
         }
         return panels(", best first", plots);

@@ -1,5 +1,6 @@
 package dev.drydock.report.page;
 
+import dev.drydock.report.wording.LineBreaks;
 import static j2html.TagCreator.body;
 import static j2html.TagCreator.code;
 import static j2html.TagCreator.div;
@@ -173,7 +174,7 @@ public final class PageFrame {
 
     /** Returns a remark; nothing if it is empty. */
     public static DomContent note(String text) {
-        return text.isEmpty() ? nothing() : sentence(text).withClass("note");
+        return text.isEmpty() ? nothing() : sentence(LineBreaks.unbroken(text)).withClass("note");
     }
 
     /** Returns a command whose words stay whole, because a browser would break {@code --trial} after its first dash. */

@@ -65,7 +65,7 @@ public final class MachineFigures {
     static String meaning(Quantity heat) {
         return switch (heat) {
             case BUSY ->
-                "The colour is the utilisation of a machine's fullest resource: cores, disk or network interface.";
+                "Colour shows the utilisation of each machine's busiest resource: CPU, disk or network interface.";
             case LOAD -> "The colour is the rate of operations that a machine answered.";
             default -> "The colour is the number of shards that a machine led.";
         };

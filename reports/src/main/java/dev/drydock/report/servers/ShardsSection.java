@@ -1,12 +1,13 @@
 package dev.drydock.report.servers;
 
+import dev.drydock.report.page.PageFrame;
+import dev.drydock.report.figure.Labels;
 import static j2html.TagCreator.details;
 import static j2html.TagCreator.div;
 import static j2html.TagCreator.each;
 import static j2html.TagCreator.h2;
 import static j2html.TagCreator.h3;
 import static j2html.TagCreator.iff;
-import static j2html.TagCreator.p;
 import static j2html.TagCreator.rawHtml;
 import static j2html.TagCreator.section;
 import static j2html.TagCreator.summary;
@@ -20,7 +21,6 @@ import dev.drydock.record.Section;
 import dev.drydock.record.ShardMeasures;
 import dev.drydock.record.ShardMeasures.Quantity;
 import dev.drydock.record.TrialRecord;
-import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.course.MachineLoads;
 import dev.drydock.record.course.MachineLoads.Period;
@@ -151,7 +151,7 @@ public final class ShardsSection implements PageSection {
     @Override
     public DomContent html(RunRecord run, Section tables, BlockHtml html) {
         MachineFigures figures = new MachineFigures(run);
-        List<String> labels = VariantNames.labels(run);
+        List<String> labels = new Labels(run).variants();
         boolean swept = labels.size() > 1;
         List<String> notes = new ArrayList<>(List.of(
                 !swept
@@ -175,7 +175,7 @@ public final class ShardsSection implements PageSection {
                                         .withClass("drawing")
                                         .attr("tabindex", "0")))
                         .withClass("machine-maps"),
-                p(String.join(" ", notes)).withClass("note"),
+                PageFrame.note(String.join(" ", notes)),
                 swept ? details(summary("Tables"), html.of(tables.blocks())) : html.of(tables.blocks()));
     }
 

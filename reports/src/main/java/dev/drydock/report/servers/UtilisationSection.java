@@ -123,10 +123,10 @@ public final class UtilisationSection implements PageSection {
                 .mapToObj(i -> row(names.get(i), used, resource -> byRole(variants.get(i), resource)))
                 .toList();
         return List.of(
-                new Block.Sentence("The leader (and its busiest follower), or else the busiest node"
-                        + (load.isPresent() ? ", at the peak" : "")
+                new Block.Sentence("The leader (busiest follower in brackets), or the busiest node if leaderless"
+                        + (load.isPresent() ? ", at peak load" : "")
                         + (rows.size() < variants.size()
-                                ? ", in the first " + rows.size() + " of " + variants.size() + " cases"
+                                ? ", in the first " + rows.size() + " of " + variants.size() + " variants"
                                 : "")
                         + ":"),
                 new Block.Table(

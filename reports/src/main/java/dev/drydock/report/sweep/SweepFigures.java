@@ -220,7 +220,7 @@ public final class SweepFigures {
                 .map(chart -> new Shown(
                         chart,
                         words(labels.axis(rate)),
-                        "One point for each value of " + axis.name() + ". "
+                        "Each point is one value of '" + axis.name() + "'. "
                                 + (limits ? "The legend names the bottleneck of each curve. " : "")
                                 + (panels.size() == 1
                                         ? details(axis, panels.getFirst(), latency, lines)

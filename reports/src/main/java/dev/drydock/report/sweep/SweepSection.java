@@ -1,5 +1,6 @@
 package dev.drydock.report.sweep;
 
+import dev.drydock.report.wording.LineBreaks;
 import static j2html.TagCreator.button;
 import static j2html.TagCreator.div;
 import static j2html.TagCreator.each;
@@ -67,7 +68,8 @@ public final class SweepSection {
             for (SweepFigures.Figure figure : all.of(measure)) {
                 PaperFigure paper = figure.paper();
                 Drawn drawn = new Drawn(
-                        figure.view(), paper.name() + ".svg", paper.picture().svg(), paper.caption());
+                        figure.view(), paper.name() + ".svg", paper.picture().svg(),
+                        LineBreaks.unbroken(paper.caption()));
                 section.figures
                         .computeIfAbsent(measure, some -> new ArrayList<>())
                         .add(drawn);

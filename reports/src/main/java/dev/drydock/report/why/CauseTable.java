@@ -26,14 +26,13 @@ final class CauseTable {
     private CauseTable() {}
 
     /** Returns the table; nothing if nothing was counted. */
-    static List<Block> of(RunRecord run) {
+    static List<Block> of(RunRecord run, VariantCells variants) {
         List<List<CauseSummary>> causes = inRows(run);
         if (causes.isEmpty()) {
             return List.of();
         }
         boolean single = run.variants().size() == 1;
         CauseWords words = new CauseWords(run);
-        VariantCells variants = new VariantCells(run);
         List<Column> columns = new ArrayList<>(
                 List.of(Column.text("cause"), Column.text("outcome").ifItFits()));
         Column count = Column.number("per trial");

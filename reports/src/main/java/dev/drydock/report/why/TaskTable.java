@@ -21,7 +21,7 @@ final class TaskTable {
 
     private TaskTable() {}
 
-    static List<Block> of(RunRecord run) {
+    static List<Block> of(RunRecord run, VariantCells variants) {
         List<String> tasks = run.variants().stream()
                 .flatMap(variant -> times(variant).keySet().stream())
                 .distinct()
@@ -30,7 +30,6 @@ final class TaskTable {
             return List.of();
         }
         boolean single = run.variants().size() == 1;
-        VariantCells variants = new VariantCells(run);
         List<Column> columns = new ArrayList<>(List.of(Column.text("duration of operator tasks")));
         columns.addAll(single ? List.of(Column.number("mean")) : variants.columns());
         List<List<Cell>> rows = new ArrayList<>();

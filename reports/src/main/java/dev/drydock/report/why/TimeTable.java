@@ -19,9 +19,8 @@ import java.util.stream.Stream;
 final class TimeTable {
     private TimeTable() {}
 
-    static Block.Table of(RunRecord run, Times times) {
+    static Block.Table of(RunRecord run, VariantCells variants, Times times) {
         boolean single = run.variants().size() == 1;
-        VariantCells variants = new VariantCells(run);
         String things = new CauseWords(run).things(times.of());
         List<Column> columns = new ArrayList<>();
         TimeSpent.Band band = band(run, times);

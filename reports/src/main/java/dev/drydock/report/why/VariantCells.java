@@ -1,5 +1,6 @@
 package dev.drydock.report.why;
 
+import dev.drydock.report.figure.Labels;
 import dev.drydock.record.Cell;
 import dev.drydock.record.Column;
 import dev.drydock.record.Measure;
@@ -17,12 +18,15 @@ final class VariantCells {
     private final List<String> labels;
     private final boolean areListed;
 
-    VariantCells(RunRecord run) {
+    /** @param onPage whether variants are named as in the charts, or briefly for a terminal */
+    VariantCells(RunRecord run, boolean onPage) {
         this.run = run;
         List<String> keys = VariantNames.keys(run).stream()
                 .filter(key -> values(key).stream().distinct().count() > 1)
                 .toList();
-        this.labels = keys.size() == 1 ? values(keys.getFirst()) : VariantNames.labels(run);
+        this.labels = onPage
+                ? new Labels(run).variants()
+                : keys.size() == 1 ? values(keys.getFirst()) : VariantNames.labels(run);
         this.areListed = keys.size() == 1 && labels.size() <= MOST_COLUMNS;
     }
 

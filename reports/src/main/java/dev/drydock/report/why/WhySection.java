@@ -57,19 +57,21 @@ public final class WhySection implements SectionProvider {
         boolean timeFirst = run.variants().stream()
                 .flatMap(variant -> variant.causes().stream())
                 .noneMatch(cause -> cause.share() > 0 || cause.fate().isLoss());
-        List<Block> blocks = new ArrayList<>(CauseTable.of(run));
+        VariantCells variants = new VariantCells(run, false);
+        List<Block> blocks = new ArrayList<>(CauseTable.of(run, variants));
         Times.of(run).stream()
                 .limit(1)
                 .filter(times -> times.parts().size() > 1 || run.variants().size() > 1)
-                .forEach(times -> blocks.add(timeFirst ? 0 : blocks.size(), TimeTable.of(run, times)));
+                .forEach(times -> blocks.add(timeFirst ? 0 : blocks.size(), TimeTable.of(run, variants, times)));
         blocks.addAll(findings);
-        blocks.addAll(TaskTable.of(run));
+        blocks.addAll(TaskTable.of(run, variants));
         return blocks;
     }
 
     /** Returns the section for a page, which has the times of all populations, also as bars; empty if it has no content. */
     public Optional<DomContent> html(RunRecord run, BlockHtml html) {
-        List<Block> causes = CauseTable.of(run);
+        VariantCells variants = new VariantCells(run, true);
+        List<Block> causes = CauseTable.of(run, variants);
         List<Times> times = Times.of(run);
         if (findings.isEmpty() && causes.isEmpty() && times.isEmpty()) {
             return Optional.empty();
@@ -79,11 +81,11 @@ public final class WhySection implements SectionProvider {
                         h2(title()),
                         html.of(findings),
                         html.of(causes),
-                        html.of(TaskTable.of(run)),
+                        html.of(TaskTable.of(run, variants)),
                         each(times, each -> {
                             String heading = "Latency breakdown: " + words.things(each.of());
                             DomContent bars = new TimeBars(run, each).html();
-                            DomContent table = html.of(List.of(TimeTable.of(run, each)));
+                            DomContent table = html.of(List.of(TimeTable.of(run, variants, each)));
                             return each.equals(times.getFirst())
                                             && run.variants().size() <= MOST_UNFOLDED
                                     ? each(h3(heading), bars, details(summary("Parts and their settings"), table))
