@@ -130,6 +130,51 @@ class ModelFileTest {
     }
 
     @Test
+    void aParameterThatOnlyTheModelHasCanBeSet() throws Exception {
+        Files.writeString(
+                folder.resolve("models/here.yaml"),
+                "nodes: { disk: { sync: &a { normal: { mean: 9ms, deviation: 1ms } } }, cpu: { start: *a } }");
+        for (String key : List.of("nodes.disk.sync", "nodes.cpu.start")) {
+            assertThat(load(key + ".normal.mean=7ms"))
+                    .isEqualTo(load(key + "={ normal: { mean: 7ms, deviation: 1ms } }"));
+        }
+    }
+
+    @Test
+    void aModelAppliesWhereverThePartsAreDefined() throws Exception {
+        String head = "scenario: x\nmodel: models/here.yaml\n";
+        Files.writeString(file, head + """
+                nodes: { group: { protocol: raft } }
+                services: { api: { traffic: {}, work: 1ms, balancer: { policy: random } } }
+                """);
+        Scenario wanted = load();
+        Files.writeString(file, head);
+
+        assertThat(load("sweep.nodes.group.protocol=[raft]").nodes()).isEqualTo(wanted.nodes());
+        assertThat(load("nodes.group.protocol=raft", "services.api.traffic={}", "services.api.balancer.policy=random"))
+                .isEqualTo(wanted);
+    }
+
+    @Test
+    void aResolvedSweepKeepsItsTraffic() throws Exception {
+        for (String swept : List.of("traffic.load: [25%, 50%]", "work: [2ms, 4ms]", "servers.count: [1, 2]")) {
+            Files.writeString(file, """
+                    scenario: x
+                    model: models/here.yaml
+                    services: { api: { traffic: { load: 25% }, work: 5ms, balancer: { policy: random } } }
+                    sweep:
+                      services.api.""" + swept);
+            ScenarioLoader.Loaded loaded = LOADER.load(ScenarioText.read(file), List.of());
+            ScenarioLoader.Loaded stored = LOADER.load(new ScenarioText("run", LOADER.print(loaded)), List.of());
+
+            assertThat(stored.variants()).zipSatisfy(loaded.variants(), (read, ran) -> {
+                assertThat(read.settings()).isEqualTo(ran.settings());
+                assertThat(read.scenario().services()).isEqualTo(ran.scenario().services());
+            });
+        }
+    }
+
+    @Test
     void theScenarioAsResolvedNeedsItsModelNoMore() throws Mistakes {
         Scenario scenario = load();
         String resolved = LOADER.print(scenario);

@@ -1,5 +1,11 @@
 package dev.drydock.scenario.load;
 
+import java.util.function.UnaryOperator;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import dev.drydock.scenario.form.Forms;
+import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.spec.TrafficSpec;
@@ -20,12 +26,45 @@ final class SameTraffic {
      */
     static Scenario of(Scenario modelled, Scenario plain) {
         List<ServiceSpec> services = modelled.services().stream()
-                .map(service -> plain.services().stream()
-                        .filter(other -> other.name().equals(service.name()))
-                        .findFirst()
-                        .map(other -> of(service, other))
+                .map(service -> in(plain, service)
+                        .map(other -> withLoad(
+                                service,
+                                load -> load * (offered(service) / offered(other.withTraffic(service.traffic())))))
                         .orElse(service))
                 .toList();
+        return with(modelled, services, modelled.sweep());
+    }
+
+    /** Returns a scenario under a model with the loads that its variants got, so that it can be printed without it. */
+    static Scenario ofSweep(Scenario modelled, List<Variant> variants) {
+        Map<String, Object> sweep = new LinkedHashMap<>(modelled.sweep());
+        List<ServiceSpec> services = new ArrayList<>();
+        for (ServiceSpec service : modelled.services()) {
+            String key = "services." + service.name() + ".traffic.load";
+            Map<String, Object> named = new LinkedHashMap<>();
+            ServiceSpec same = service;
+            for (Variant variant : variants) {
+                Optional<Double> load = in(variant.scenario(), service)
+                        .flatMap(ServiceSpec::traffic)
+                        .flatMap(TrafficSpec::load);
+                if (load.isPresent()) {
+                    named.put(variant.settings().getOrDefault(key, ""), Forms.LOAD.print(load.get()));
+                    same = sweep.containsKey(key) ? service : withLoad(service, own -> load.get());
+                }
+            }
+            sweep.computeIfPresent(key, (path, values) -> named);
+            services.add(same);
+        }
+        return with(modelled, services, sweep);
+    }
+
+    private static Optional<ServiceSpec> in(Scenario scenario, ServiceSpec service) {
+        return scenario.services().stream()
+                .filter(other -> other.name().equals(service.name()))
+                .findFirst();
+    }
+
+    private static Scenario with(Scenario modelled, List<ServiceSpec> services, Map<String, Object> sweep) {
         return new Scenario(
                 modelled.title(),
                 modelled.about(),
@@ -41,25 +80,16 @@ final class SameTraffic {
                 modelled.measure(),
                 modelled.expect(),
                 modelled.live(),
-                modelled.sweep(),
+                sweep,
                 modelled.answer(),
                 modelled.parts(),
                 modelled.monitor(),
                 modelled.figures());
     }
 
-    private static ServiceSpec of(ServiceSpec service, ServiceSpec plain) {
-        Optional<TrafficSpec> traffic = service.traffic();
-        if (traffic.flatMap(TrafficSpec::load).isEmpty()) {
-            return service;
-        }
-        double slower = offered(service) / offered(plain.withTraffic(traffic));
-        TrafficSpec same = new TrafficSpec(
-                traffic.get().arrivals(),
-                traffic.get().load().map(load -> load * slower),
-                traffic.get().keys(),
-                traffic.get().priorities());
-        return service.withTraffic(Optional.of(same));
+    private static ServiceSpec withLoad(ServiceSpec service, UnaryOperator<Double> change) {
+        return service.withTraffic(service.traffic()
+                .map(own -> new TrafficSpec(own.arrivals(), own.load().map(change), own.keys(), own.priorities())));
     }
 
     /** The offered load; for containers, whose number a model does not change, that of a single replica. */

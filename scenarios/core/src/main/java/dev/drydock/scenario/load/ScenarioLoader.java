@@ -156,6 +156,7 @@ public final class ScenarioLoader {
                     "leave the key out, or name a model of this scenario's network, nodes or services"));
         }
         remarks.addAll(overruled(settings, document));
+        scenario = document.isModelled() ? SameTraffic.ofSweep(scenario, variants) : scenario;
         UnmatchedExpectations expectations = UnmatchedExpectations.of(scenario, variants);
         if (expectations.unmatched().isEmpty()) {
             return new Loaded(scenario, variants, remarks);

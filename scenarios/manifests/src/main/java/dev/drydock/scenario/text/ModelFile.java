@@ -28,9 +28,11 @@ final class ModelFile {
     private static final Pattern MERGED =
             Pattern.compile("network|nodes|nodes\\.(disk|cpu|clock)|services|services\\.[^.]+(\\.(balancer|servers))?");
 
-    /** A parameter of a time that can be fitted. The groups are the map that has the time, and its key. */
+    private static final Pattern PART = Pattern.compile("nodes|services\\.[^.]+");
+
+    /** A parameter of a time that can be fitted. The groups are the map that has the time, its key and its shape. */
     private static final Pattern PARAMETER = Pattern.compile(
-            "(network|(?:nodes|services)\\..+)\\.(work|latency|betweenZones|jitter|sync|start|per[A-Z]\\w+)\\..+");
+            "(network|(?:nodes|services)\\..+)\\.(work|latency|betweenZones|jitter|sync|start|per[A-Z]\\w+)\\.(\\w+).*");
 
     private final ScenarioText scenario;
     private final Document document;
@@ -50,12 +52,7 @@ final class ModelFile {
      */
     static Optional<ScenarioText> layOver(
             MappingNode root, List<Setting> settings, ScenarioText scenario, Document document) throws Mistakes {
-        Optional<Node> name = taken(root, KEY);
-        for (Setting setting : settings) {
-            if (setting.path().equals(KEY)) {
-                name = Optional.of(setting.value().node());
-            }
-        }
+        Optional<Node> name = takenName(root, settings);
         if (name.isEmpty()) {
             return Optional.empty();
         }
@@ -63,8 +60,25 @@ final class ModelFile {
         MappingNode values = checked(model);
         settings.forEach(setting -> giveWay(values, setting.path()));
         scenario.unmodelled(settings).root().under("sweep").ifPresent(sweep -> giveWay(values, sweep));
+        // A part that a setting creates gets its model too. The caller applies all settings again, and reports errors.
+        for (Setting setting : settings) {
+            Matcher part = PART.matcher(setting.path());
+            if (part.lookingAt() && at(root, part.group()) == null) {
+                setting.apply(root);
+            }
+        }
         merge(root, values, "");
         return Optional.of(model);
+    }
+
+    private static Optional<Node> takenName(MappingNode root, List<Setting> settings) {
+        Optional<Node> name = taken(root, KEY);
+        for (Setting setting : settings) {
+            if (setting.path().equals(KEY)) {
+                name = Optional.of(setting.value().node());
+            }
+        }
+        return name;
     }
 
     /** Gives way to the keys of a sweep and of its points. */
@@ -97,9 +111,23 @@ final class ModelFile {
         return map.getValue().stream().filter(each -> keyOf(each).equals(key)).findFirst();
     }
 
-    /** Removes the name of a model from the tree without applying the model. Always returns empty. */
-    static Optional<ScenarioText> leaveOut(MappingNode root) {
-        taken(root, KEY);
+    /**
+     * Removes the name of a model from the tree without applying the model. Always returns empty. Setting a parameter of
+     * a distribution that only the model has is short for setting that whole time.
+     */
+    static Optional<ScenarioText> leaveOut(
+            MappingNode root, List<Setting> settings, ScenarioText scenario, Document document) throws Mistakes {
+        Optional<Node> name = takenName(root, settings);
+        for (Setting setting : settings) {
+            Matcher time = PARAMETER.matcher(setting.path());
+            if (name.isPresent() && time.matches() && at(root, setting.path().substring(0, time.end(3))) == null) {
+                MappingNode model = checked(new ModelFile(scenario, document).read(name.get()));
+                String path = setting.path().substring(0, time.end(2));
+                if (at(model, setting.path()) != null) {
+                    new Document(KEY, List.of(), at(model, path)).root().settingOf(path).apply(root);
+                }
+            }
+        }
         return Optional.empty();
     }
 

@@ -100,7 +100,7 @@ public record ScenarioText(String name, String text, ScenarioFiles files) {
         leaveOutTemplates(map);
         Optional<ScenarioText> model = modelled
                 ? ModelFile.layOver(map, settings, this, new Document(name, lines, root))
-                : ModelFile.leaveOut(map);
+                : ModelFile.leaveOut(map, settings, this, new Document(name, lines, root));
         List<Mistake> mistakes = new ArrayList<>();
         for (Setting setting : settings) {
             if (!setting.path().equals(ModelFile.KEY)) {
