@@ -1,5 +1,7 @@
 package dev.drydock.live.comparison;
 
+import java.util.Optional;
+import java.util.stream.Stream;
 import dev.drydock.record.LiveComparison.Basis;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
@@ -18,6 +20,9 @@ import java.util.stream.DoubleStream;
 public final class Tolerances {
     /** The median duration of all losses of a leader, in all trials. */
     public static final String LEADERLESS_MEDIAN = "leaderless.median";
+
+    /** Put before a name, limits its tolerance to the first service, whose measures have no prefix. */
+    public static final String UNPREFIXED = ".";
 
     /** Those that the measures declare. */
     public static final Tolerances DEFAULT = new Tolerances(Map.of());
@@ -58,10 +63,17 @@ public final class Tolerances {
     }
 
     private OptionalDouble of(String measure, double declared) {
+        Stream<String> own =
+                isOfFirstService(measure) ? names(measure).stream().map(UNPREFIXED::concat) : Stream.empty();
         return DoubleStream.concat(
-                        names(measure).stream().filter(byName::containsKey).mapToDouble(byName::get),
+                        Stream.concat(own, names(measure).stream()).filter(byName::containsKey).mapToDouble(byName::get),
                         DoubleStream.of(declared).filter(tolerance -> tolerance > 0))
                 .findFirst();
+    }
+
+    /** Only a measure of a service can take a service's name in front, so this is false for those of a group. */
+    private static boolean isOfFirstService(String measure) {
+        return Measures.serviceOf("any." + measure).equals(Optional.of("any"));
     }
 
     /** Returns the names under which the tolerance of a measure may be defined, in order of precedence. */

@@ -1,5 +1,6 @@
 package dev.drydock.report.live;
 
+import java.util.stream.Stream;
 import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Circumstance;
 import dev.drydock.record.LiveComparison;
@@ -63,7 +64,12 @@ record ModelVerdict(Verdict.Status status, String text, Optional<String> command
         } else if (ranking == Verdict.Status.UNDECIDED) {
             sentences.add("There is no ranking to confirm, because no simulated variants differ significantly.");
         }
-        Map<Boolean, List<Measure>> skipped = MeasureOrder.names(live, Reason.COMPARED, Reason.NAMED, Reason.EXPECTED)
+        Stream<String> unsimulated = Variants.measures(live).stream()
+                .filter(measure -> measure.plainName().equals(Measures.GOODPUT))
+                .filter(measure -> lacking(measure, comparison).size() == comparison.variants().size())
+                .map(Measure::name);
+        Map<Boolean, List<Measure>> skipped = Stream.concat(
+                        MeasureOrder.names(live, Reason.COMPARED, Reason.NAMED, Reason.EXPECTED), unsimulated)
                 .distinct()
                 .flatMap(name -> Variants.measure(live, name).or(() -> Measures.named(name)).stream())
                 .filter(measure -> !lacking(measure, comparison).isEmpty())

@@ -161,6 +161,29 @@ class CalibrateTruthTest {
 
     @Test
     @Tag("simulation")
+    void noServiceIsJudgedInPlaceOfAnother() throws Exception {
+        String head = HEAD.replace("trials: 2", "trials: 4");
+        String api = SERVICE.formatted("{ constant: 200/s }", "1ms..3ms", "speed: 1", "round-robin");
+        String both = head + api + api.replace("services:\n  api", "  web");
+        Path truth = file("truth", "services: { web: { work: 3ms..5ms } }");
+        LiveFiles live = PretendedLiveRun.write(file("scenario", both), truth, folder.resolve("live"), 0);
+
+        assertThat(compare(live, file("other", head + api), "{}").out())
+                .containsIgnoringWhitespaces("? The simulation", "The goodput in web was not compared");
+        String reversed = head + api.replace("api", "web") + api.replace("services:\n", "");
+        assertThat(compare(live, file("other", reversed), "{}").err()).containsIgnoringWhitespaces("another scenario");
+        assertThat(compare(live, file("other", both), "{}").err()).isEmpty();
+        for (String owner : List.of("api.", "web.", "")) {
+            drydock("compare-live", live.folder().path(), "--tolerance", owner + "sojourn.p50=50%");
+            OfVariant variant = live.comparison().orElseThrow().variants().getFirst();
+            assertThat(List.of("sojourn.p50", "web.sojourn.p50"))
+                    .extracting(name -> variant.named(name).orElseThrow().tolerance())
+                    .containsExactly(owner.equals("web.") ? 0.15 : 0.5, owner.equals("api.") ? 0.15 : 0.5);
+        }
+    }
+
+    @Test
+    @Tag("simulation")
     void harmToAnyServiceCounts() throws Exception {
         String web = SLOW.replace("services:\n  api", "  web");
         LiveFiles files = PretendedLiveRun.write(

@@ -105,6 +105,14 @@ class LiveRecordCommandsTest {
 
     @Test
     @Tag("simulation")
+    void aToleranceThatLacksItsPercentSignGetsAWarning() {
+        Done done = drydock("compare-live", live, "--tolerance=p99=50", "--tolerance=p50=0.5", "--tolerance=p90=200%");
+        assertThat(done.status()).isNotEqualTo(Exit.WRONG_INPUT);
+        assertThat(done.err()).contains("p99=50 means 5000%; did you mean 50%?").doesNotContain("p50", "p90");
+    }
+
+    @Test
+    @Tag("simulation")
     void aLiveRunIsNotItsOwnSimulation() {
         var done = drydock("compare-live", live, "--simulated", live);
         assertThat(done.status()).isEqualTo(2);

@@ -140,11 +140,12 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
         }
         RunRecord other = model.read();
         if (!other.title().equals(measured.title())
+                || !Setup.of(other).entry().equals(Setup.of(measured).entry())
                 || other.durationNanos() != measured.durationNanos()
                 || other.warmupNanos() != measured.warmupNanos()) {
             Console.warn(
                     spec.commandLine(),
-                    simulated + " seems to be a run of another scenario (its title, duration or warm-up"
+                    simulated + " seems to be a run of another scenario (its title, first service, duration or warm-up"
                             + " differs), so differences need not be errors of the simulation");
         }
     }
@@ -184,7 +185,15 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
                 Console.warn(spec.commandLine(), "--tolerance " + name + " has no effect: this run did not measure it");
             }
             try {
-                all = all.with(name, Forms.LOAD.parse().apply(each.getValue()));
+                double share = Forms.LOAD.parse().apply(each.getValue());
+                boolean asWritten = name.equals(Measures.recorded(each.getKey(), known::contains));
+                all = all.with(asWritten ? name : Tolerances.UNPREFIXED + name, share);
+                if (share >= 1 && !each.getValue().endsWith("%")) {
+                    Console.warn(
+                            spec.commandLine(),
+                            "--tolerance " + each + " means " + Forms.LOAD.print(share) + "; did you mean "
+                                    + each.getValue() + "%?");
+                }
             } catch (IllegalArgumentException e) {
                 throw new InputException("--tolerance " + name + " must be a share above 0% and at most 10000%, such"
                         + " as 35%, not '" + each.getValue() + "'");
