@@ -1,5 +1,6 @@
 package dev.drydock.cli.live;
 
+import dev.drydock.record.Circumstance;
 import dev.drydock.cli.given.GivenRun;
 import dev.drydock.cli.given.RecordedScenario;
 import dev.drydock.cli.output.OutputFile;
@@ -91,6 +92,7 @@ public final class CalibrateCommand implements Callable<Integer>, StopsImmediate
                 GroupLoads.of(loaded.variants(), protocols, each -> Console.warn(spec.commandLine(), each)),
                 run.command());
         Calibration.Result result = Calibration.of(live, PlannedTimes.of(run, loaded, protocols), group);
+        Circumstance.BUSY.of(run).ifPresent(busy -> Console.warn(spec.commandLine(), busy));
         result.missing().forEach(each -> Console.warn(spec.commandLine(), each));
         if (result.entries().isEmpty()) {
             throw new InputException(folder.path() + " contains too few measurements to fit a model");
