@@ -319,7 +319,7 @@ record FindingWords(Question question, Selection chosen) {
     private static String diskLoss(Explanation.LostWrites lost) {
         DiskLoss loss = lost.loss();
         return String.format(
-                Locale.ROOT, "%s at %.1f s in trial %d", loss.what(), loss.nanos() / 1e9, lost.trial().number());
+                Locale.ROOT, "at %.1f s in trial %d, %s", loss.nanos() / 1e9, lost.trial().number(), loss.what());
     }
 
     private static String behind(Explanation.LostWrites lost) {

@@ -25,7 +25,7 @@ public final class Means {
     /** Explains the stars in a table of variants. */
     public static final String STAR =
             "★ marks the best if its interval does not overlap with any other, unless it failed a"
-                    + " check, has a refused setting, loses more requests or has no steady state.";
+                    + " check, uses a setting that the real system rejects, loses more requests or has no steady state.";
 
     /** Prefix for a lower bound. */
     public static final String AT_LEAST = "≥ ";

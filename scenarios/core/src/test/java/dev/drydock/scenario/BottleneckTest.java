@@ -101,8 +101,8 @@ class BottleneckTest {
             100 | stay with 1 server         | work: 10ms, servers: { count: 4 }, balancer: { policy: pick-first }
             200 | stay with 2 servers        | work: 10ms, servers: { count: 4 }, balancer: { policy: round-robin, connections: { size: 2 } }
             50  | s2 gets 50 % of the work   | work: 10ms, fanOut: { count: 2 }, servers: { groups: [ { count: 1 }, { count: 1, speed: 0.5 } ] }, balancer: { policy: jsq }
-            100 | s2 gets 50 %               | work: 10ms, servers: { groups: [ { count: 1, speed: 4 }, { count: 1, speed: 0.5 } ] }, RANDOM
-            125 | s1 gets 80 %               | work: 10ms, servers: { groups: [ { count: 1, weight: 4 }, { count: 1 } ] }, balancer: { policy: weighted-random }
+            100 | s2 has 50 % of it          | work: 10ms, servers: { groups: [ { count: 1, speed: 4 }, { count: 1, speed: 0.5 } ] }, RANDOM
+            125 | s1 has 80 % of it          | work: 10ms, servers: { groups: [ { count: 1, weight: 4 }, { count: 1 } ] }, balancer: { policy: weighted-random }
             100 | and a capacity of 100/s        | work: 10ms, caller: { timeout: 1m }, RANDOM
             150 | and a capacity of 150/s        | work: 10ms, servers: { count: 2, faults: [ { at: 0s, slow: s1, factor: 2 } ] }, balancer: { policy: jsq }
             """)

@@ -221,9 +221,9 @@ class CpuUseTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "cpu: 1 | 60% | 5ms, holdsCore: true, calls: [ { service: bank } ] | 2 | tracks CPU use, which was only \\d+ %: threads were waiting for bank \\(`autoscale.cpu: 60%`\\)",
-                "cpu: 2 | 60% | 60ms | 1 | tracks CPU use, which was only \\d+ %: `servers.cores` gives a replica 1 thread",
-                "cpu: 0.5, cpuLimit: 0.5 | 95% | 60ms | 4 | tracks CPU use, which was only \\d+ %: a `cpuLimit` of 0.5 caps it",
+                "cpu: 1 | 60% | 5ms, holdsCore: true, calls: [ { service: bank } ] | 2 | saw CPU use of \\d+ %: threads were waiting for `bank` \\(`autoscale.cpu: 60%`\\)",
+                "cpu: 2 | 60% | 60ms | 1 | saw CPU use of \\d+ %: `servers.cores` gives a replica 1 thread",
+                "cpu: 0.5, cpuLimit: 0.5 | 95% | 60ms | 4 | saw CPU use of \\d+ %: a `cpuLimit` of 0.5 caps it",
                 "cpu: 0.1, cpuLimit: 0.1 | 80% | 150ms | 4 | scaled up slowly, as CPU use plateaued at \\d+ % \\(`cpuLimit`\\)"
             })
     void theAnswerSaysWhatHidTheLoadFromTheAutoscaler(String cpu, String target, String work, int threads, String why) {

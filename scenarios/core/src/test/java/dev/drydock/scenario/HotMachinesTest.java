@@ -71,7 +71,7 @@ class HotMachinesTest {
                         + " cpu: 1, zone: c}]}; nodes.cpu.perMessage=500us; answer=shards.busy.max | m1 held 12"
                         + " replicas, versus an average of 5.1",
                 "workload.arrivals={closed: {clients: 30}}; nodes.disk={sync: 5ms, groupCommit: false}; answer=throughput | waited for disks",
-                "nodes.group.shards.count=1; measure.trials=4; answer=shards.load.max | The busiest machine in each trial",
+                "nodes.group.shards.count=1; measure.trials=4; answer=shards.load.max | The busiest machine served",
                 PILED
                         + "machines.count=12; workload.keys={zipf: {count: 1200, exponent: 1}}; faults=[{at: 500ms, for: 2s, crash: all}]; answer=shards.load.max | led shard 1,",
                 "nodes.group.shards.count=1; answer=shards.load.max | fewer leaders than machines",

@@ -89,9 +89,8 @@ class PlayCommandTest {
         assertThat(run.status()).isEqualTo(1);
         assertThat(run.out().replace('\n', ' '))
                 .contains(
-                        "In trial 1, n1",
-                        "before the violation",
-                        "not evidence of a protocol bug",
+                        "At 2.0 s in trial 1, n1",
+                                                "the violation does not imply a protocol bug",
                         "A disk in it loses writes");
         assertThat(story).content().contains(step);
         assertThat(play("", story).err()).isEmpty();

@@ -62,7 +62,7 @@ class CureAnswersTest {
                 """);
 
         assertThat(run.answer()).contains("the slowest consumer gets 33");
-        assertThat(run.why()).contains("is 2.5 times slower");
+        assertThat(run.why()).contains("speeds differ 2.5-fold");
     }
 
     @Test

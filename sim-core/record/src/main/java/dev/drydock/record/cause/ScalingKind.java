@@ -101,7 +101,7 @@ public enum ScalingKind implements CauseKind {
     LOW_CPU(
             "held-by-low-cpu",
             "evaluations held back by low CPU use",
-            "the autoscaler saw {metric} of only {use}: {why}",
+            "the autoscaler saw {metric} of {use}: {why}",
             "",
             CauseTrait.SHORTAGE),
     NO_REQUEST(
