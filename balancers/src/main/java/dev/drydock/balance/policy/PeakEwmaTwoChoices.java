@@ -22,7 +22,7 @@ public final class PeakEwmaTwoChoices {
         public Provider() {
             super(
                     "peak-ewma",
-                    "the better of two random servers, by latency peaks times outstanding requests",
+                    "peak EWMA: the better of two random servers, by peak latency times outstanding requests",
                     "Finagle documentation, Clients, Load Balancing, Power of Two Choices (P2C) + Peak EWMA",
                     new Options(Duration.ofSeconds(10)),
                     (options, setup) -> TwoChoices.by(new PeakEwma(options.decay())));

@@ -183,7 +183,7 @@ record CauseAnswer(
         String share = delay.share() > 0.5 ? "most" : Math.round(100 * delay.share()) + " %";
         Optional<Delay.Relief> winner = delay.relief().filter(other -> leads(other.variant()));
         String spent = after.isPresent()
-                ? share + (followsItsVariants() ? " of it" : " of that time") + " was spent "
+                ? (followsItsVariants() || delay.share() <= 0.5 ? share + " of it was spent " : "that time was mostly spent ")
                 : delay.time().ofOutage()
                         ? (winner.isPresent() ? Quantities.time(delay.nanos()) : share) + " of the "
                                 + delay.outage().measure().phrase() + " was spent "

@@ -195,7 +195,7 @@ class ShardsTest {
                 "faults=[{ at: 1s, slow: [m4, m5], factor: 20 }]");
         assertThat(slowed.get(Measures.RETRIES)).isZero();
         assertThat(slowed.causes())
-                .contains("slowed the disk on m4 and m5 by a factor of 20")
+                .contains("slowed the CPU on m4 and m5 by a factor of 20")
                 .doesNotContainPattern("\\bn\\d\\b");
     }
 

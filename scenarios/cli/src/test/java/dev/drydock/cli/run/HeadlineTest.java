@@ -524,7 +524,7 @@ class HeadlineTest {
 
         assertThat(run.cause().variants()).containsExactly(run.run().variants().getLast());
         assertThat(run.answer() + Answer.to(run.run(), Optional.empty()).notices())
-                .containsOnlyOnce("timeout: 2s").containsOnlyOnce("timeout: 4s").contains("With `timeout: 4s`, most of that time was spent waiting for clients to try another node");
+                .containsOnlyOnce("timeout: 2s").containsOnlyOnce("timeout: 4s").contains("With `timeout: 4s`, that time was mostly spent waiting for clients to try another node");
         assertThat(run.cause().key()).isEqualTo("workload.timeout");
     }
 
