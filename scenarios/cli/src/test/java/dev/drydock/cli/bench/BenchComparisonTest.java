@@ -209,7 +209,7 @@ class BenchComparisonTest {
                         "--against x --shard 5/4 | such as 2/4",
                         "--against x --budget 20 | must be a duration",
                         "--budget 20m | --budget only applies to comparisons",
-                        "--peers --counts x | remove one of them",
+                        "--peers --counts x no-such-peer | --counts is not checked with --peers",
                         "--against | --against needs a value",
                         "--strict | --strict only applies to comparisons",
                         "new.jar --against old.jar | drydock bench --jar new.jar --against old.jar",
