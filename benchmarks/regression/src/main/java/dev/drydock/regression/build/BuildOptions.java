@@ -1,5 +1,6 @@
 package dev.drydock.regression.build;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -24,5 +25,12 @@ public record BuildOptions(
         Consumer<String> notes) {
     public BuildOptions {
         plugins = List.copyOf(plugins);
+    }
+
+    /** Warns if a jar of the new build may lack the latest changes. */
+    void warnIfOutdated(Path jar) throws IOException {
+        Checkout.sourceNewerThan(folder.resolve(jar).normalize())
+                .ifPresent(source -> notes.accept("warning: " + jar + " is older than " + source
+                        + " and was not rebuilt. If it should be, give --build a command that creates it."));
     }
 }

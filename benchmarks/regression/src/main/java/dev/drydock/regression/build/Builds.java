@@ -190,7 +190,7 @@ public final class Builds {
             return project().current();
         }
         Built given = ofFile(jar.toString(), "--jar");
-        Optional<String> source = newerSource(file);
+        Optional<String> source = Checkout.sourceNewerThan(file);
         if (source.isEmpty()) {
             return given;
         }
@@ -200,7 +200,7 @@ public final class Builds {
             Optional<Built> built = rebuilt();
             if (built.isPresent()
                     && (!built.get().kept().checksum().equals(given.kept().checksum())
-                            || newerSource(file).isEmpty())) {
+                            || Checkout.sourceNewerThan(file).isEmpty())) {
                 return built.get();
             }
             Optional<Path> successor = BenchmarkJars.successor(file);
@@ -209,10 +209,11 @@ public final class Builds {
                         + jar.resolveSibling(successor.get().getFileName())
                         + ", which is newer. To measure the old jar, move it out of its folder.");
             }
+            if (built.isPresent()) {
+                return given;
+            }
         }
-        options.notes()
-                .accept("warning: " + outdated
-                        + " and is measured without rebuilding it. To build it first, use --build COMMAND.");
+        options.warnIfOutdated(jar);
         return given;
     }
 
@@ -233,12 +234,6 @@ public final class Builds {
         return !options.scenarios()
                 && BuildProject.of(options, machine.home())
                         .produces(options.folder().resolve(jar));
-    }
-
-    /** Finds a source that is newer than a jar. */
-    private static Optional<String> newerSource(Path file) throws IOException {
-        Optional<Checkout> checkout = Files.isRegularFile(file) ? Checkout.around(file.getParent()) : Optional.empty();
-        return checkout.isPresent() ? checkout.get().sourceNewerThan(file) : Optional.empty();
     }
 
     /** Checks that a build contains what is to be measured. */

@@ -70,7 +70,7 @@ record Checkout(Path top, Git git) {
     /** Returns true if sources differ from the last commit. */
     boolean hasChanges() {
         List<String> tracked =
-                git.need("status", "--porcelain", "--untracked-files=no").lines();
+                git.need("status", "--porcelain", "--untracked-files=no", "--ignore-submodules=untracked").lines();
         return !tracked.isEmpty()
                 || git
                         .need("-c", "core.quotePath=false", "ls-files", "--others", "--exclude-standard", "--full-name")
@@ -80,12 +80,17 @@ record Checkout(Path top, Git git) {
                         .anyMatch(name -> SOURCE.matcher(name).matches());
     }
 
-    /** Finds a source that was changed after a file was written, which makes the file outdated. */
-    Optional<String> sourceNewerThan(Path file) throws IOException {
-        FileTime written = Files.getLastModifiedTime(file);
-        return Stream.of(git.need("ls-files", "-z", "--cached", "--others", "--exclude-standard")
-                        .text()
-                        .split("\0", -1))
+    /** Finds a source that was changed after a jar, or the last jar of a folder, was written in a checkout. */
+    static Optional<String> sourceNewerThan(Path file) throws IOException {
+        Path jar = Files.isDirectory(file) ? ClassPath.newest(ClassPath.of(file, file.toString())) : file;
+        FileTime written = Files.getLastModifiedTime(jar);
+        return around(jar.getParent()).flatMap(checkout -> checkout.sourceNewerThan(written));
+    }
+
+    private Optional<String> sourceNewerThan(FileTime written) {
+        return Stream.of("--recurse-submodules", "--others")
+                .map(which -> git.need("ls-files", "-z", which, "--exclude-standard"))
+                .flatMap(files -> Stream.of(files.text().split("\0", -1)))
                 .filter(name -> SOURCE.matcher(name).matches() && isNewer(top.resolve(name), written))
                 .findFirst();
     }

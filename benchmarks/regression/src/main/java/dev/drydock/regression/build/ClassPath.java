@@ -1,5 +1,7 @@
 package dev.drydock.regression.build;
 
+import java.util.Comparator;
+import java.util.Collections;
 import dev.drydock.protocol.InputException;
 import java.io.IOException;
 import java.net.URI;
@@ -39,11 +41,16 @@ final class ClassPath {
                 }
             }
             Set<Path> jars = new LinkedHashSet<>();
-            addWithManifest(file, jars);
+            addWithManifest(file.toRealPath(), jars);
             return List.copyOf(jars);
         } catch (IOException e) {
             throw new InputException("Cannot read " + shown + " as a jar: " + Reason.of(e));
         }
+    }
+
+    /** Returns the jar that was written last. */
+    static Path newest(List<Path> jars) {
+        return Collections.max(jars, Comparator.comparingLong(jar -> jar.toFile().lastModified()));
     }
 
     private static void addWithManifest(Path jar, Set<Path> jars) throws IOException {

@@ -71,7 +71,13 @@ final class ProjectBuilds {
     private Kept inPlace(Path folder) throws IOException {
         String name = shown(folder);
         String log = "current-" + BuildCache.checksum(folder.toString()).substring(0, 8);
-        return kept.copy(make(name, log, folder, named().map(this::absolute), kept.log(log + ".pid")));
+        Instant start = Instant.now();
+        List<Path> jars = make(name, log, folder, named().map(this::absolute), kept.log(log + ".pid"));
+        Path newest = ClassPath.newest(jars);
+        if (Files.getLastModifiedTime(newest).toInstant().isBefore(start)) {
+            options.warnIfOutdated(newest);
+        }
+        return kept.copy(jars);
     }
 
     /** Builds Drydock itself, which takes a minute, but only if a source has changed. */

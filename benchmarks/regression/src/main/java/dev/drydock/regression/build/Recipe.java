@@ -69,9 +69,7 @@ record Recipe(String command, Optional<Path> jar) {
     private static boolean reliesOnDiscovery(Path folder) {
         StringBuilder poms = new StringBuilder();
         try (Stream<Path> files = Files.find(folder, MODULE_DEPTH, (file, attributes) -> file.endsWith("pom.xml"))) {
-            for (Path pom : files.toList()) {
-                poms.append(Files.readString(pom, StandardCharsets.ISO_8859_1));
-            }
+            files.map(Recipe::text).forEach(poms::append);
         } catch (IOException | UncheckedIOException e) {
             // If the processor does not run, the missing benchmarks are reported with the remedy.
             return false;
@@ -82,14 +80,8 @@ record Recipe(String command, Optional<Path> jar) {
 
     /** Returns true if a folder is a checkout of Drydock itself. */
     static boolean isDrydock(Path folder) {
-        Path benchmarks = folder.resolve("benchmarks").resolve("pom.xml");
-        try {
-            return Files.exists(folder.resolve("drydock"))
-                    && Files.exists(benchmarks)
-                    && Files.readString(benchmarks).contains("<groupId>dev.drydock</groupId>");
-        } catch (IOException e) {
-            return false;
-        }
+        return Files.exists(folder.resolve("drydock"))
+                && text(folder.resolve("benchmarks/pom.xml")).contains("<groupId>dev.drydock</groupId>");
     }
 
     /**
@@ -105,11 +97,30 @@ record Recipe(String command, Optional<Path> jar) {
             }
             nearest = nearest.getParent();
         }
-        while (!nearest.equals(top)
-                && nearest.getParent() != null
-                && of(nearest.getParent()).isPresent()) {
-            nearest = nearest.getParent();
+        for (Path above = nearest; !above.equals(top) && above.getParent() != null; ) {
+            above = above.getParent();
+            if (above.equals(nearest.getParent()) ? of(above).isPresent() : listsModule(above, nearest)) {
+                nearest = above;
+            }
         }
         return Optional.of(nearest);
+    }
+
+    /** Returns true if a project names a module, as Maven's {@code libs/queue} or Gradle's {@code :libs:queue}. */
+    private static boolean listsModule(Path project, Path module) {
+        String path = Pattern.quote(project.relativize(module).toString());
+        Pattern entry = Pattern.compile(
+                "<module>\\s*(\\./)?" + path + "(/|/pom\\.xml)?\\s*<|['\"]:?" + path.replace('/', ':') + "['\"]");
+        return Stream.of("pom.xml", "settings.gradle", "settings.gradle.kts")
+                .anyMatch(name -> entry.matcher(text(project.resolve(name))).find());
+    }
+
+    /** Reads a build file; empty if it is missing or unreadable. */
+    private static String text(Path file) {
+        try {
+            return Files.readString(file, StandardCharsets.ISO_8859_1);
+        } catch (IOException e) {
+            return "";
+        }
     }
 }

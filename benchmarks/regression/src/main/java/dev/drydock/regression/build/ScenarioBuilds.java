@@ -25,6 +25,7 @@ record ScenarioBuilds(BuildOptions options, BuildHost machine, BuildCache kept) 
         }
         Path first = options.plugins().get(0);
         Kept plugin = kept.copy(ClassPath.of(options.folder().resolve(first), first.toString()));
+        options.warnIfOutdated(first);
         return new Build(
                 BuildNames.ofFile(first.toString(), plugin.checksum()),
                 join(application.classPath(), plugin.classPath(), plugins(1)));

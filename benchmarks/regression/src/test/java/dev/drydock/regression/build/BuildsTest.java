@@ -203,6 +203,42 @@ class BuildsTest {
     }
 
     @Test
+    void anOutdatedJarIsNeverMeasuredInSilence() throws Exception {
+        twoModules("2", "slow");
+        Files.writeString(file("mvnw"), "#!/bin/sh");
+        Files.move(file("bench.jar"), file("classes"));
+        String jar = "app/target/app-1.jar";
+        outdated(jar);
+        BuildOptions plugin = new BuildOptions(
+                repository.folder(), Optional.empty(), Optional.empty(), true, List.of(Path.of(jar)),
+                repository.notes()::add);
+
+        assertThat(List.of(
+                        here(),
+                        builds(null, jar),
+                        builds(null, "app/target"),
+                        builds("cp classes app/target/app-2.jar", jar),
+                        new Builds(plugin, repository.machine())))
+                .extracting(builds -> {
+                    repository.notes().clear();
+                    builds.current();
+                    return repository.notes().stream().filter(note -> note.startsWith("warning")).count();
+                })
+                .containsOnly(1L);
+    }
+
+    @Test
+    void aManifestIsFollowedAsJavaFollowsIt() throws Exception {
+        Repository.jar(file("v1/old.jar"), "Class-Path: lib.jar old.jar\n", "META-INF/MANIFEST.MF");
+        Repository.jar(file("v1/lib.jar"), "library");
+        Files.createSymbolicLink(file("latest.jar"), file("v1/old.jar"));
+
+        for (String jar : List.of("v1/old.jar", "latest.jar")) {
+            assertThat(versions(builds(null, jar).current())).as(jar).containsOnlyOnce("library");
+        }
+    }
+
+    @Test
     void eachOfSeveralJarsGetsOptionsThatBuildIt() throws Exception {
         twoModules("1", "fast");
         Builds inModule = new Builds(repository.options(file("app"), null, null), repository.machine());

@@ -1,5 +1,7 @@
 package dev.drydock.regression.build;
 
+import java.util.List;
+import java.nio.file.attribute.FileTime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -133,6 +135,22 @@ class CheckoutTest {
         assertThat(version(builds.baseline("HEAD~1").build().orElseThrow())).isEqualTo("library one");
         assertThat(version(builds.baseline("HEAD").build().orElseThrow())).isEqualTo("library two");
         assertThat(repository.git("status", "--porcelain")).isEmpty();
+    }
+
+    @Test
+    void aSourceInASubmoduleIsASource() throws Exception {
+        Repository library = Repository.in(place.resolve("library"));
+        Files.writeString(library.folder().resolve("Queue.java"), "fast");
+        library.commit("one");
+        repository.git("submodule", "--quiet", "add", library.folder().toString(), "lib");
+        repository.git("config", "--file", ".gitmodules", "submodule.lib.ignore", "dirty");
+        repository.commit("one");
+        Path jar = Files.setLastModifiedTime(repository.folder().resolve("bench.jar"), FileTime.fromMillis(0));
+        Checkout checkout = Checkout.around(repository.folder()).orElseThrow();
+
+        Files.writeString(repository.folder().resolve("lib/Queue.java"), "slower");
+
+        assertThat(List.of(checkout.hasChanges(), Checkout.sourceNewerThan(jar).isPresent())).containsOnly(true);
     }
 
     @Test

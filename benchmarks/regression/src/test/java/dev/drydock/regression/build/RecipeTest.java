@@ -1,5 +1,6 @@
 package dev.drydock.regression.build;
 
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -61,6 +62,19 @@ class RecipeTest {
         assertThat(Recipe.project(module, module)).contains(module);
         assertThat(Recipe.project(other, place)).contains(other);
         assertThat(Recipe.project(with("plain"), place)).isEmpty();
+    }
+
+    @Test
+    void aModuleMayBeBelowAPlainFolder() throws IOException {
+        Files.writeString(with("maven").resolve("pom.xml"), "<module>libs/queue</module>");
+        Files.writeString(with("gradle").resolve("settings.gradle.kts"), "include(\":libs:queue\")");
+        with("maven/libs/queue", "pom.xml");
+        with("maven/libs/que", "pom.xml");
+        with("gradle/libs/queue", "build.gradle.kts");
+
+        assertThat(Stream.of("maven/libs/queue", "gradle/libs/queue", "maven/libs/que"))
+                .map(module -> Recipe.project(place.resolve(module), place).orElseThrow())
+                .containsExactly(place.resolve("maven"), place.resolve("gradle"), place.resolve("maven/libs/que"));
     }
 
     @Test
