@@ -122,7 +122,9 @@ public final class Pairs {
                 .filter(any -> repeated || steady)
                 .flatMap(total -> rule.overwhelming(clock, ratios.get(clock))
                         .filter(turns -> turns.verdict() == total.verdict())
-                        .map(turns -> new Answer(turns, Optional.empty(), Optional.empty()))
+                        .map(turns -> Totals.overrule(turns, total)
+                                ? new Answer(total, Optional.empty(), Optional.of(turns))
+                                : new Answer(turns, Optional.empty(), Optional.empty()))
                         .or(() -> Optional.of(new Answer(total, Optional.empty(), Optional.of(typical)))
                                 .filter(any -> repeated)));
     }

@@ -28,6 +28,6 @@ final class Totals {
     }
 
     private static boolean isApart(Change typical, Change total) {
-        return Math.abs(total.value() - typical.value()) > typical.margin();
+        return Math.abs(total.value() - typical.value()) > typical.margin() * (1 + typical.value());
     }
 }

@@ -53,6 +53,23 @@ class SeriesTest {
     }
 
     @Test
+    void everyDecidedChangeIsThatOfTheScore() {
+        assertThat(List.of(0.01, 0.1, 1.0, 3.0, 20.0)).allSatisfy(typical -> {
+            for (double rare : new double[] {16, 31, 2001}) {
+                List<ProcessTurn> round = IntStream.range(0, 40)
+                        .mapToObj(i -> turn(i, i % 2 == 0 ? 1 : typical * (i % 20 == 1 ? rare : 1), 0, 0))
+                        .toList();
+                Series series = new Series(DecisionRule.of(0.03, 20), true);
+
+                assertThat(IntStream.range(0, 6).mapToObj(i -> series.add(round).deciding()).toList())
+                        .filteredOn(change -> change.verdict() != BuildVerdict.UNCLEAR)
+                        .extracting(change -> Math.round(1000 * (1 + change.value())))
+                        .containsOnly(Math.round(100 * typical * (9 + rare)));
+            }
+        });
+    }
+
+    @Test
     void turnsThatWaitedForTheProcessorRaiseNoAlarm() {
         assertThat(judge(i -> turn(i, 1, 0, i % 20 == 1 ? 3 : 0)).deciding().verdict())
                 .isEqualTo(BuildVerdict.NO_DIFFERENCE);
