@@ -25,7 +25,7 @@ public sealed interface BenchmarkOutcome {
      * @param refuted estimate of the first pairs, if fresh pairs did not confirm that the new build is slower
      * @param reasons lines for the user that explain why it is slower or allocates more; often empty
      * @param pairSeconds duration of a pair that runs to its end
-     * @param lacksCounts whether an exact count of the old build could not be compared
+     * @param lacksCounts whether the bytes, or an exact count of the old build, could not be compared
      */
     record Compared(
             ComparedBenchmark result,

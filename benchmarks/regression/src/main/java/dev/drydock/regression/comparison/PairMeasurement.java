@@ -1,5 +1,6 @@
 package dev.drydock.regression.comparison;
 
+import dev.drydock.regression.AllocatedBytes;
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.BrokenBenchmark;
 import dev.drydock.regression.BuildVerdict;
@@ -238,7 +239,7 @@ final class PairMeasurement implements Measurement {
                                         first.verdict() != found.deciding().verdict()),
                         remarks(unconfirmed),
                         times.whole(),
-                        !counts.remarks().isEmpty()));
+                        !counts.remarks().isEmpty() || !counts.all().containsKey(AllocatedBytes.NAME)));
     }
 
     /** Returns false if the first answer rests on few pairs, and the fresh ones so far show less than half of it. */

@@ -106,6 +106,15 @@ class BuildComparisonTest {
     }
 
     @Test
+    void bytesThatEitherBuildLacksAreMissed() {
+        race.with("a", pair(1, 8, Double.NaN, 5, 5))
+                .with("b", pair(1, Double.NaN, 8, 5, 5))
+                .with("c", pair(1, Double.NaN, Double.NaN, 5, 5));
+
+        assertThat(run()).extracting(each -> ((Compared) each).lacksCounts()).containsOnly(true);
+    }
+
+    @Test
     void aCountThatVanishedIsNamed() {
         ExactCounts counts = new ExactCounts(new Benchmark("a", "avgt", new TreeMap<>()));
         counts.add(0, "hits", 5);
