@@ -67,7 +67,7 @@ final class ProfiledBuilds {
             if (cost == ProfiledCost.TIME) {
                 // A single process can be twice as slow as others, in all methods alike. The growth is known more
                 // precisely; the profiler's own cost can only reduce it.
-                double seen = Math.clamp(most / least, 1, growth);
+                double seen = Math.clamp(most / least, Math.min(1, growth), growth);
                 least = Math.min(least, most / seen);
                 most = least * seen;
             }

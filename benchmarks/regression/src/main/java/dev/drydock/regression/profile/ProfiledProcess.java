@@ -1,5 +1,6 @@
 package dev.drydock.regression.profile;
 
+import java.util.stream.Stream;
 import dev.drydock.regression.ProcessTurn;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,14 +12,14 @@ import java.util.List;
  */
 record ProfiledProcess(List<ProcessTurn> turns, Recording recording) {
 
-    /** Median cost of a measured operation. */
+    /** Mean cost of a measured operation. Like the samples, it includes rare costs. */
     double perOperation(ProfiledCost cost) {
-        double[] amounts = turns.stream()
-                .filter(turn -> !turn.warmup())
-                .mapToDouble(cost::of)
-                .sorted()
-                .toArray();
-        return amounts.length == 0 ? 0 : amounts[amounts.length / 2];
+        List<ProcessTurn> measured = known(cost).filter(turn -> !turn.warmup()).toList();
+        return measured.isEmpty() ? 0 : ProcessTurn.mean(measured, cost::of);
+    }
+
+    private Stream<ProcessTurn> known(ProfiledCost cost) {
+        return turns.stream().filter(turn -> Double.isFinite(cost.of(turn)));
     }
 
     /**
@@ -37,7 +38,7 @@ record ProfiledProcess(List<ProcessTurn> turns, Recording recording) {
     private List<Sample> afterWarmup(ProfiledCost cost) {
         double all = 0;
         double warmup = 0;
-        for (ProcessTurn turn : turns) {
+        for (ProcessTurn turn : known(cost).toList()) {
             double spent = cost.of(turn) * turn.operations();
             all += spent;
             warmup += turn.warmup() ? spent : 0;

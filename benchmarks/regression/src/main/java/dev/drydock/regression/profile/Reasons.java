@@ -1,5 +1,6 @@
 package dev.drydock.regression.profile;
 
+import dev.drydock.regression.ProcessTurn;
 import dev.drydock.record.files.FileTree;
 import dev.drydock.regression.AllocatedBytes;
 import dev.drydock.regression.Benchmark;
@@ -64,14 +65,17 @@ public final class Reasons {
     }
 
     /** Costs that increased in the new build, each with the ratio of new to old. */
-    private static SortedMap<ProfiledCost, Double> worse(ComparedBenchmark result) {
+    static SortedMap<ProfiledCost, Double> worse(ComparedBenchmark result) {
         SortedMap<ProfiledCost, Double> worse = new TreeMap<>();
+        // Times are compared per event, but profiled per operation.
+        Count events = result.counts().get(ProcessTurn.EVENTS);
+        double work = events != null && events.before() > 0 ? events.after() / events.before() : 1;
         Stream.concat(result.time().stream(), result.otherClock().stream())
                 .filter(change -> change.verdict() == BuildVerdict.SLOWER)
                 .findFirst()
-                .ifPresent(change -> worse.put(ProfiledCost.TIME, 1 + change.value()));
+                .ifPresent(change -> worse.put(ProfiledCost.TIME, work * (1 + change.value())));
         Count bytes = result.counts().get(AllocatedBytes.NAME);
-        if (bytes != null && bytes.after() > (1 + MORE_BYTES) * bytes.before()) {
+        if (bytes != null && bytes.after() - bytes.before() >= Math.max(AllocatedBytes.LEAST, MORE_BYTES * bytes.before())) {
             worse.put(ProfiledCost.BYTES, bytes.after() / bytes.before());
         }
         return worse;
