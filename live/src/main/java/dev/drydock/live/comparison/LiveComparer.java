@@ -119,12 +119,13 @@ public final class LiveComparer {
         List<Suggestion> reasons = new ArrayList<>(suggestions);
         reasons.addAll(store.map(RealStore::suggestions).orElse(proxySuggestions));
         WarmUp.of(simulated, measured, input.measured().warmupNanos()).ifPresent(reasons::add);
+        boolean paired = VariantMatching.nameServicesAlike(input.simulated(), input.measured());
         return new OfVariant(
                 label,
                 simulated.trialsDone(),
                 measured.trialsDone(),
-                Distributions.of(simulated, measured),
-                explained(compared.measures(), reasons),
+                paired ? Distributions.of(simulated, measured) : List.of(),
+                paired ? explained(compared.measures(), reasons) : List.of(),
                 explained(compared.faults(), reasons),
                 SplitTrials.of(measured, tolerances, CONFIDENCE));
     }
@@ -160,7 +161,7 @@ public final class LiveComparer {
     }
 
     private List<Ranking> rankings(int variants) {
-        if (variants < 2) {
+        if (variants < 2 || !VariantMatching.nameServicesAlike(input.simulated(), input.measured())) {
             return List.of();
         }
         Optional<String> chosen =

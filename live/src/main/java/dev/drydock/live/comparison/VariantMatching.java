@@ -1,5 +1,6 @@
 package dev.drydock.live.comparison;
 
+import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
@@ -8,6 +9,19 @@ import java.util.Optional;
 /** Matches the variants of two runs. */
 final class VariantMatching {
     private VariantMatching() {}
+
+    /** Returns false if a service of both runs is the first in only one, so that names without a prefix do not match. */
+    static boolean nameServicesAlike(RunRecord one, RunRecord other) {
+        return one.setup().services().keySet().stream()
+                .filter(other.setup().services()::containsKey)
+                .allMatch(service -> isPrefix(service, one) == isPrefix(service, other));
+    }
+
+    private static boolean isPrefix(String service, RunRecord run) {
+        return run.variants().stream()
+                .flatMap(variant -> variant.summary().stream())
+                .anyMatch(each -> each.measure().name().equals(service + "." + Measures.GOODPUT));
+    }
 
     /** Returns the index of a variant in another run; -1 if it is not there. */
     static int place(RunRecord run, VariantRecord variant) {
