@@ -161,6 +161,26 @@ class CalibrateTruthTest {
 
     @Test
     @Tag("simulation")
+    void aSearchUnderAModelRepeatsFromItsFolder() throws Exception {
+        Path scenario = file("scenario", """
+                scenario: x
+                duration: 2s
+                services:
+                  api: { traffic: { arrivals: { constant: 1/s } }, work: 20ms, balancer: { policy: round-robin } }
+                """);
+        Path model = file("model", "services: { api: { work: 40ms } }");
+        Path out = folder.resolve("search");
+        String over = "services.api.traffic.load=10%..90%";
+        Path first = folder.resolve("first");
+        drydock("run", scenario, "--set", "services.api.work=25ms", "--out", first);
+        drydock("run", first, "--model", model, "--find", "sojourn.p50 < 50ms", "--over", over, "--out", out);
+        Files.delete(model);
+
+        assertThat(drydock("run", out, "--out", folder.resolve("again")).out()).contains("The same");
+    }
+
+    @Test
+    @Tag("simulation")
     void noServiceIsJudgedInPlaceOfAnother() throws Exception {
         String head = HEAD.replace("trials: 2", "trials: 4");
         String api = SERVICE.formatted("{ constant: 200/s }", "1ms..3ms", "speed: 1", "round-robin");
@@ -172,6 +192,7 @@ class CalibrateTruthTest {
                 .containsIgnoringWhitespaces("? The simulation", "The goodput in web was not compared");
         String reversed = head + api.replace("api", "web") + api.replace("services:\n", "");
         assertThat(compare(live, file("other", reversed), "{}").err()).containsIgnoringWhitespaces("another scenario");
+        assertThat(live.comparison().orElseThrow().variants().getFirst().measures()).isEmpty();
         assertThat(compare(live, file("other", both), "{}").err()).isEmpty();
         for (String owner : List.of("api.", "web.", "")) {
             drydock("compare-live", live.folder().path(), "--tolerance", owner + "sojourn.p50=50%");

@@ -43,14 +43,6 @@ public record GivenRun(RunFolder folder, RunRecord record) {
         return StoredInputs.of(folder);
     }
 
-    /**
-     * Returns true if it is repeated from the text of its file and its settings. A search is not: only its resolved scenario
-     * has the points that it tried.
-     */
-    boolean isFromSource() {
-        return record.search() == null && inputs().index().fromSource();
-    }
-
     /** Returns the build that made the run; empty for runs of versions up to 0.3.0. */
     public Optional<Build> build() {
         return RunHead.of(folder).flatMap(RunHead::build);

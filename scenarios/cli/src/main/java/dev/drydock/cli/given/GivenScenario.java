@@ -1,5 +1,6 @@
 package dev.drydock.cli.given;
 
+import dev.drydock.record.SearchRecord;
 import dev.drydock.imports.Importer;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.RunRecord;
@@ -61,6 +62,12 @@ public record GivenScenario(Path file, ScenarioText source, ScenarioText text, O
                 run);
     }
 
+    /** Returns the scenario with which a recorded search began; the run's own lists the points. */
+    public GivenScenario before(SearchRecord search) {
+        String began = run.orElseThrow().inputs().index().fromSource() ? source.text() : search.scenario();
+        return new GivenScenario(file, source, new ScenarioText(text.name(), began, text.files()), run);
+    }
+
     /** Shortest argument that names this scenario in the current folder. */
     public String shortest() {
         return run.map(there -> there.folder().path().toString()).orElseGet(() -> Library.shortest(file));
@@ -68,7 +75,7 @@ public record GivenScenario(Path file, ScenarioText source, ScenarioText text, O
 
     /** Returns the settings of a recorded run that its text lacks, each {@code key=value}; usually none. */
     public List<String> settings() {
-        Stream<String> typed = run.filter(GivenRun::isFromSource).stream()
+        Stream<String> typed = run.filter(there -> text.text().equals(source.text())).stream()
                 .flatMap(there -> there.inputs().index().settings().stream());
         return Stream.concat(
                         typed, run.filter(GivenRun::couldOnlyStartCold).stream().map(there -> "measure.start=cold"))
@@ -149,11 +156,10 @@ public record GivenScenario(Path file, ScenarioText source, ScenarioText text, O
             Path file = run.get().scenario();
             ScenarioFiles files = run.get().inputs().filesOnDemand(ScenarioFiles.beside(file.toString()));
             ScenarioText source = new ScenarioText(file.toString(), record.source(), files);
+            // Only the resolved scenario of a search has the points that it tried.
+            boolean fromSource = record.search() == null && run.get().inputs().index().fromSource();
             return new GivenScenario(
-                    file,
-                    source,
-                    run.get().isFromSource() ? source : new ScenarioText(file.toString(), record.scenario(), files),
-                    run);
+                    file, source, fromSource ? source : new ScenarioText(source.name(), record.scenario(), files), run);
         }
         Path file = Library.find(word);
         try {

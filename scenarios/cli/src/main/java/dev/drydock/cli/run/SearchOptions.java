@@ -6,7 +6,6 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.SearchRecord;
 import dev.drydock.scenario.search.Goal;
-import dev.drydock.scenario.text.ScenarioText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,17 +47,6 @@ final class SearchOptions {
                             : options.store.given().orElseThrow() + ", or use --engine spark"));
         }
         Goal goal = over == null ? Goal.of(recorded.orElseThrow()) : Goal.of(conditions, over);
-        return Optional.of(new SearchRun(
-                goal, recorded.map(search -> searched(given, search)).orElse(given)));
-    }
-
-    /** Returns the scenario with which a recorded search began; the run's own lists the points. */
-    private static GivenScenario searched(GivenScenario given, SearchRecord search) {
-        ScenarioText text = given.text();
-        return new GivenScenario(
-                given.file(),
-                given.source(),
-                new ScenarioText(text.name(), search.scenario(), text.files()),
-                given.run());
+        return Optional.of(new SearchRun(goal, recorded.map(given::before).orElse(given)));
     }
 }

@@ -35,7 +35,7 @@ final class SameTraffic {
         return with(modelled, services, modelled.sweep());
     }
 
-    /** Returns a scenario under a model with the loads that its variants got, so that it can be printed without it. */
+    /** Returns a scenario to print, with its variants' loads as far as one value or a sweep of the load can hold them. */
     static Scenario ofSweep(Scenario modelled, List<Variant> variants) {
         Map<String, Object> sweep = new LinkedHashMap<>(modelled.sweep());
         List<ServiceSpec> services = new ArrayList<>();

@@ -52,7 +52,7 @@ public final class RunInputs {
 
     private RunInputs(ScenarioRun run) throws IOException {
         NotedFiles noted = (NotedFiles) run.text().files();
-        fromSource = sweepNeedsFiles(run, noted);
+        fromSource = needsSource(run);
         settings = fromSource ? run.settings().stream().map(Setting::text).toList() : List.of();
         for (Path jar : run.protocols().jars()) {
             add(StoredInputs.originalName(jar), Kind.PLUGIN, InputContent.of(jar), Kept.COPIED);
@@ -84,11 +84,11 @@ public final class RunInputs {
 
     /**
      * The resolved scenario has the values of data files and of the model in place of their names. That is not enough for a
-     * sweep over such a value, nor for any sweep under a model, which scales each variant's load anew.
+     * sweep over such a value. It also lacks the values that the model replaced, which loads and live runs refer to.
      */
-    private static boolean sweepNeedsFiles(ScenarioRun run, NotedFiles noted) {
-        boolean modelled = noted.all().stream().anyMatch(file -> file.kind() == ScenarioFiles.Kind.MODEL);
-        return (modelled && !run.loaded().scenario().sweep().isEmpty())
+    static boolean needsSource(ScenarioRun run) {
+        NotedFiles noted = (NotedFiles) run.text().files();
+        return noted.all().stream().anyMatch(file -> file.kind() == ScenarioFiles.Kind.MODEL)
                 || run.loaded().variants().stream()
                         .flatMap(variant -> variant.settings().keySet().stream())
                         .anyMatch(noted::hasDataAt);

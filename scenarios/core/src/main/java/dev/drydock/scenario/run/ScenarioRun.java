@@ -194,7 +194,10 @@ public final class ScenarioRun {
 
     /** Returns this run with another name and text of its file in the record. */
     public ScenarioRun writtenAs(ScenarioText source) {
-        return with(new Labels(source, labels.ranking(), labels.command(), labels.withRemarks()));
+        // A run that is repeated from its source needs the text to which its settings were applied.
+        String kept = RunInputs.needsSource(this) ? text.text() : source.text();
+        return with(new Labels(
+                new ScenarioText(source.name(), kept, source.files()), labels.ranking(), labels.command(), labels.withRemarks()));
     }
 
     /** Returns this run without warnings about keys that have no effect, for a text that lists every key. */

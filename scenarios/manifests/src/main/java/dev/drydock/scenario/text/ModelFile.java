@@ -34,13 +34,7 @@ final class ModelFile {
     private static final Pattern PARAMETER = Pattern.compile(
             "(network|(?:nodes|services)\\..+)\\.(work|latency|betweenZones|jitter|sync|start|per[A-Z]\\w+)\\.(\\w+).*");
 
-    private final ScenarioText scenario;
-    private final Document document;
-
-    private ModelFile(ScenarioText scenario, Document document) {
-        this.scenario = scenario;
-        this.document = document;
-    }
+    private ModelFile() {}
 
     /**
      * Applies the model that a scenario or a setting names to the scenario, and removes its name from the tree.
@@ -56,7 +50,7 @@ final class ModelFile {
         if (name.isEmpty()) {
             return Optional.empty();
         }
-        ScenarioText model = new ModelFile(scenario, document).read(name.get());
+        ScenarioText model = read(name.get(), scenario, document);
         MappingNode values = checked(model);
         settings.forEach(setting -> giveWay(values, setting.path()));
         scenario.unmodelled(settings).root().under("sweep").ifPresent(sweep -> giveWay(values, sweep));
@@ -121,7 +115,7 @@ final class ModelFile {
         for (Setting setting : settings) {
             Matcher time = PARAMETER.matcher(setting.path());
             if (name.isPresent() && time.matches() && at(root, setting.path().substring(0, time.end(3))) == null) {
-                MappingNode model = checked(new ModelFile(scenario, document).read(name.get()));
+                MappingNode model = checked(read(name.get(), scenario, document));
                 String path = setting.path().substring(0, time.end(2));
                 if (at(model, setting.path()) != null) {
                     new Document(KEY, List.of(), at(model, path)).root().settingOf(path).apply(root);
@@ -139,7 +133,7 @@ final class ModelFile {
         return named.map(NodeTuple::getValueNode);
     }
 
-    private ScenarioText read(Node name) throws Mistakes {
+    private static ScenarioText read(Node name, ScenarioText scenario, Document document) throws Mistakes {
         if (name instanceof ScalarNode scalar && !scalar.getValue().isBlank()) {
             try {
                 Path file = scenario.files().locate(Path.of(scalar.getValue()), ScenarioFiles.Kind.MODEL);

@@ -14,7 +14,7 @@ import tools.jackson.databind.DeserializationFeature;
  * its folder {@value #FOLDER}.
  *
  * @param absent names of env files that were looked for and did not exist
- * @param fromSource true if the run must be repeated from the text of its file and {@code settings}, because its sweep
+ * @param fromSource true if the run must be repeated from the text of its file and {@code settings}, because it
  *     needs data or model files that the resolved scenario no longer names
  * @param settings each {@code key=value}, as after {@code --set}; empty unless {@code fromSource}
  */
