@@ -78,6 +78,19 @@ class LongOperationsTest {
     }
 
     @Test
+    void aSlowBenchmarkLeavesTheRestOfTheBudgetToOthers() {
+        // A pair takes two setups and 8 s, which leaves at least the smallest share of 15 s.
+        for (int setup = 3; setup <= 38; setup += 5) {
+            SimulatedRace race = new SimulatedRace(0)
+                    .with("a", withFixture(0, setup), withFixture(0, setup))
+                    .with("b", turn -> 1e-5, turn -> 2e-4);
+
+            assertThat(race.compare(100)).map(LongOperationsTest::verdict).contains("SLOWER");
+            assertThat(race.seconds()).isLessThan(111);
+        }
+    }
+
+    @Test
     void aSmallerFactorNeedsMorePairs() {
         assertThat(((Compared) check(turn -> 0.3, turn -> 1.2, 90, "SLOWER", 90)).pairs())
                 .isEqualTo(4);
