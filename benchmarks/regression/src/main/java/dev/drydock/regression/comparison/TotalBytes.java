@@ -63,14 +63,16 @@ final class TotalBytes {
     }
 
     /**
-     * Returns the totals if, in either build, they are clearly above the bytes of the lowest turn. Saved bytes may be
+     * Returns the totals if, in either build, they are clearly above the bytes of the lowest turn, or if only they
+     * show a change. Saved bytes may be
      * either figure, so those that agree with the lowest turn are taken for it.
      */
     Optional<Count> above(Count lowest, boolean lowestChanged) {
         return Optional.of(pairs)
                 .filter(all -> !all.isEmpty() && (lowestChanged || !saved))
                 .map(all -> new Count(of(Pair::before).value(), of(Pair::after).value()))
-                .filter(totals -> isAbove(totals.before(), lowest.before()) || isAbove(totals.after(), lowest.after()));
+                .filter(totals -> isAbove(totals.before(), lowest.before()) || isAbove(totals.after(), lowest.after())
+                        || (!lowestChanged && differ()));
     }
 
     private static boolean isAbove(double more, double less) {

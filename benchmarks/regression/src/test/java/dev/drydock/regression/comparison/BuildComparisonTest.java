@@ -215,6 +215,19 @@ class BuildComparisonTest {
     }
 
     @Test
+    void oneUnusualForkOfEitherBuildDecidesNothingAboutBytes() {
+        for (int unusual : new int[] {50, 100, 150, 200}) {
+            for (int now : new int[] {100, 150}) {
+                race.with(now + " old " + unusual, pair(1, unusual, now, 7, 7), pair(1, 100, now, 7, 7))
+                        .with(now + " new " + unusual, pair(1, 100, unusual, 7, 7), pair(1, 100, now, 7, 7));
+            }
+        }
+
+        assertThat(run())
+                .allMatch(each -> ((Compared) each).hasWorseCounts() == each.benchmark().name().startsWith("150"));
+    }
+
+    @Test
     void countsThatVaryWithinABuildSayNothing() {
         race.with("a", pair(1, 100, 100, 7, 8), pair(1, 100, 100, 8, 7));
 
