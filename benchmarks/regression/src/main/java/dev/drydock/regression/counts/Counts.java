@@ -116,10 +116,18 @@ public record Counts(SortedMap<String, Double> exact, SortedSet<String> varying,
         return names;
     }
 
+    /** Returns true if the mean has grown by more than the exact bytes explain. Both need a mean. */
+    boolean hasMoreBurstsThan(Counts before) {
+        return meanBytes.orElseThrow() - steady() > before.highestMean() - before.steady();
+    }
+
+    private double steady() {
+        return exact.getOrDefault(AllocatedBytes.NAME, 0.0);
+    }
+
     private double highestMean() {
-        double steady = exact.getOrDefault(AllocatedBytes.NAME, 0.0);
         double mean = meanBytes.orElseThrow();
-        return mean + Math.max(0, mean - steady) + Math.max(MIN_BYTES, MIN_SHARE * steady);
+        return mean + Math.max(0, mean - steady()) + Math.max(MIN_BYTES, MIN_SHARE * steady());
     }
 
     /** Returns these counts without the allocated bytes, which are either ignored or missing. */

@@ -86,7 +86,7 @@ public final class CountsCheck {
                 names.retainAll(before.changesSince(now, margin));
             }
         }
-        if (names.contains(AllocatedBytes.NAME)) {
+        if (names.containsAll(List.of(AllocatedBytes.NAME, Counts.MEAN_BYTES)) && !now.hasMoreBurstsThan(before)) {
             names.remove(Counts.MEAN_BYTES);
         }
         if (!names.isEmpty()) {

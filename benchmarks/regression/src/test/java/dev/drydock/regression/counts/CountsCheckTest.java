@@ -1,5 +1,6 @@
 package dev.drydock.regression.counts;
 
+import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.regression.Benchmark;
@@ -105,6 +106,22 @@ class CountsCheckTest {
 
         forkWarmingUp(500, 90, 0, 110);
         assertThat(check(accepted(0, 7), false)).as("files of 0.3.0").isInstanceOf(Same.class);
+    }
+
+    @Test
+    void newBurstsAreNamedWhateverTheExactBytesDo() {
+        Counts steady = new Counts(accepted(100, 7).of(STEP).orElseThrow().exact(), new TreeSet<>(), OptionalDouble.of(100));
+        CountsCheck check = new CountsCheck(new AcceptedCounts(25, List.of(new Counted(STEP, steady))), 25, false);
+        for (int bytes : new int[] {50, 108, 900}) {
+            for (int bursts : new int[] {0, 5000}) {
+                Changed changed = (Changed) check.check(
+                        STEP,
+                        any -> List.of(turn(false, bytes, 7)),
+                        any -> Collections.nCopies(5, turn(true, bytes + bursts, 7)));
+
+                assertThat(changed.names()).contains("bytes").hasSize(bursts == 0 ? 1 : 2);
+            }
+        }
     }
 
     @Test
