@@ -71,13 +71,23 @@ record Checkout(Path top, Git git) {
     boolean hasChanges() {
         List<String> tracked =
                 git.need("status", "--porcelain", "--untracked-files=no", "--ignore-submodules=untracked").lines();
-        return !tracked.isEmpty()
-                || git
-                        .need("-c", "core.quotePath=false", "ls-files", "--others", "--exclude-standard", "--full-name")
-                        .lines()
-                        .stream()
-                        .map(name -> name.startsWith("\"") ? name.substring(1, name.length() - 1) : name)
-                        .anyMatch(name -> SOURCE.matcher(name).matches());
+        return !tracked.isEmpty() || untracked(top).anyMatch(SOURCE.asMatchPredicate());
+    }
+
+    /** Lists the new files of a checkout and of its submodules. */
+    private static Stream<String> untracked(Path folder) {
+        Git git = new Git(folder);
+        return Stream.concat(
+                entries(git.ask("ls-files", "-z", "--others", "--exclude-standard")),
+                entries(git.ask("ls-files", "-z", "--stage"))
+                        // An empty submodule lists itself as "./".
+                        .filter(entry -> entry.startsWith("160000 ") && !entry.endsWith("/"))
+                        .map(entry -> entry.substring(entry.indexOf('\t') + 1))
+                        .flatMap(module -> untracked(folder.resolve(module)).map(name -> module + "/" + name)));
+    }
+
+    private static Stream<String> entries(Git.Answer list) {
+        return Stream.of(list.text().split("\0", -1)).filter(entry -> !entry.isEmpty());
     }
 
     /** Finds a source that was changed after a jar, or the last jar of a folder, was written in a checkout. */
@@ -88,9 +98,7 @@ record Checkout(Path top, Git git) {
     }
 
     private Optional<String> sourceNewerThan(FileTime written) {
-        return Stream.of("--recurse-submodules", "--others")
-                .map(which -> git.need("ls-files", "-z", which, "--exclude-standard"))
-                .flatMap(files -> Stream.of(files.text().split("\0", -1)))
+        return Stream.concat(entries(git.need("ls-files", "-z", "--recurse-submodules")), untracked(top))
                 .filter(name -> SOURCE.matcher(name).matches() && isNewer(top.resolve(name), written))
                 .findFirst();
     }

@@ -148,9 +148,17 @@ class CheckoutTest {
         Path jar = Files.setLastModifiedTime(repository.folder().resolve("bench.jar"), FileTime.fromMillis(0));
         Checkout checkout = Checkout.around(repository.folder()).orElseThrow();
 
-        Files.writeString(repository.folder().resolve("lib/Queue.java"), "slower");
+        for (String name : List.of("lib/Stack.java", "lib/Queue.java")) {
+            Files.setLastModifiedTime(repository.folder().resolve("lib/Queue.java"), FileTime.fromMillis(0));
+            assertThat(checkout.hasChanges()).isFalse();
+            Path source = Files.writeString(repository.folder().resolve(name), "slower");
 
-        assertThat(List.of(checkout.hasChanges(), Checkout.sourceNewerThan(jar).isPresent())).containsOnly(true);
+            assertThat(checkout.hasChanges()).as(name).isTrue();
+            assertThat(Checkout.sourceNewerThan(jar)).contains(name);
+            Files.delete(source);
+        }
+        repository.git("submodule", "--quiet", "deinit", "--force", "lib");
+        assertThat(checkout.hasChanges()).isFalse();
     }
 
     @Test
