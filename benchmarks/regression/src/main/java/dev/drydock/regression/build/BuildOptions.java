@@ -1,5 +1,6 @@
 package dev.drydock.regression.build;
 
+import dev.drydock.protocol.EnvironmentException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,8 +30,21 @@ public record BuildOptions(
 
     /** Warns if a jar of the new build may lack the latest changes. */
     void warnIfOutdated(Path jar) throws IOException {
-        Checkout.sourceNewerThan(folder.resolve(jar).normalize())
-                .ifPresent(source -> notes.accept("warning: " + jar + " is older than " + source
-                        + " and was not rebuilt. If it should be, give --build a command that creates it."));
+        try {
+            Checkout.sourceNewerThan(folder.resolve(jar).normalize())
+                    .ifPresent(source -> notes.accept("warning: " + jar + " is older than " + source
+                            + " and was not rebuilt. If it should be, give --build a command that creates it."));
+        } catch (EnvironmentException e) {
+            notes.accept("warning: " + jar + " may be outdated: " + e.getMessage());
+        }
+    }
+
+    /** Warns about folders that the copy of a build lacks. */
+    void warnOfFolders(String name, List<Path> jars) {
+        List<String> folders = jars.stream().flatMap(ClassPath::folders).distinct().toList();
+        if (!folders.isEmpty()) {
+            notes.accept("warning: " + name + " runs without the folders of its Class-Path ("
+                    + String.join(", ", folders) + "). If it needs their files, pack them into a jar.");
+        }
     }
 }

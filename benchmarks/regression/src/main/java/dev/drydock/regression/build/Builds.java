@@ -238,6 +238,7 @@ public final class Builds {
 
     /** Checks that a build contains what is to be measured. */
     private Build finished(Built built) throws IOException {
+        options.warnOfFolders(built.name(), built.kept().classPath());
         if (options.scenarios()) {
             return new ScenarioBuilds(options, machine, kept).complete(built);
         }

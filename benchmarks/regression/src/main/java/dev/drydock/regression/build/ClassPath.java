@@ -57,19 +57,28 @@ final class ClassPath {
         if (!jars.add(jar)) {
             return;
         }
-        String others;
-        try (JarFile file = new JarFile(jar.toFile())) {
-            Manifest manifest = file.getManifest();
-            others = manifest == null ? null : manifest.getMainAttributes().getValue(Attributes.Name.CLASS_PATH);
-        }
-        if (others == null) {
-            return;
-        }
-        for (String other : others.strip().split("\\s+", -1)) {
+        for (String other : listed(jar)) {
             Path path = beside(jar, other);
             if (path != null && Files.isRegularFile(path)) {
                 addWithManifest(path, jars);
             }
+        }
+    }
+
+    private static List<String> listed(Path jar) throws IOException {
+        try (JarFile file = new JarFile(jar.toFile())) {
+            Manifest manifest = file.getManifest();
+            String others = manifest == null ? null : manifest.getMainAttributes().getValue(Attributes.Name.CLASS_PATH);
+            return others == null ? List.of() : List.of(others.strip().split("\\s+", -1));
+        }
+    }
+
+    /** Returns the relative folders in a jar's manifest; none if it is unreadable. */
+    static Stream<String> folders(Path jar) {
+        try {
+            return listed(jar).stream().filter(entry -> entry.matches("(?!/|file:).*[./]"));
+        } catch (IOException e) {
+            return Stream.empty();
         }
     }
 

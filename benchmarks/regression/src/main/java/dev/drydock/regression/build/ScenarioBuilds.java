@@ -24,8 +24,7 @@ record ScenarioBuilds(BuildOptions options, BuildHost machine, BuildCache kept) 
             return new Build(installed(application), application.classPath());
         }
         Path first = options.plugins().get(0);
-        Kept plugin = kept.copy(ClassPath.of(options.folder().resolve(first), first.toString()));
-        options.warnIfOutdated(first);
+        Kept plugin = plugin(first);
         return new Build(
                 BuildNames.ofFile(first.toString(), plugin.checksum()),
                 join(application.classPath(), plugin.classPath(), plugins(1)));
@@ -60,10 +59,16 @@ record ScenarioBuilds(BuildOptions options, BuildHost machine, BuildCache kept) 
     private List<Path> plugins(int from) throws IOException {
         List<Path> jars = new ArrayList<>();
         for (Path each : options.plugins().subList(from, options.plugins().size())) {
-            jars.addAll(kept.copy(ClassPath.of(options.folder().resolve(each), each.toString()))
-                    .classPath());
+            jars.addAll(plugin(each).classPath());
         }
         return jars;
+    }
+
+    private Kept plugin(Path jar) throws IOException {
+        Kept copy = kept.copy(ClassPath.of(options.folder().resolve(jar), jar.toString()));
+        options.warnIfOutdated(jar);
+        options.warnOfFolders(jar.toString(), copy.classPath());
+        return copy;
     }
 
     private static List<Path> join(List<Path> first, List<Path> second, List<Path> third) {

@@ -209,22 +209,51 @@ class BuildsTest {
         Files.move(file("bench.jar"), file("classes"));
         String jar = "app/target/app-1.jar";
         outdated(jar);
-        BuildOptions plugin = new BuildOptions(
-                repository.folder(), Optional.empty(), Optional.empty(), true, List.of(Path.of(jar)),
-                repository.notes()::add);
-
         assertThat(List.of(
                         here(),
                         builds(null, jar),
                         builds(null, "app/target"),
                         builds("cp classes app/target/app-2.jar", jar),
-                        new Builds(plugin, repository.machine())))
+                        withPlugins(Path.of(jar)),
+                        withPlugins(Path.of("classes"), Path.of(jar))))
                 .extracting(builds -> {
                     repository.notes().clear();
                     builds.current();
                     return repository.notes().stream().filter(note -> note.startsWith("warning")).count();
                 })
                 .containsOnly(1L);
+    }
+
+    private Builds withPlugins(Path... jars) {
+        return new Builds(
+                new BuildOptions(
+                        repository.folder(), Optional.empty(), Optional.empty(), true, List.of(jars), repository.notes()::add),
+                repository.machine());
+    }
+
+    @Test
+    void aPluginIsMeasuredEvenIfGitFails() throws Exception {
+        repository.commit("one");
+        Files.writeString(file(".git/index"), "damaged");
+
+        assertThat(versions(withPlugins(Path.of("bench.jar")).current())).containsExactly("one");
+        assertThat(repository.notes()).singleElement().asString().startsWith("warning: bench.jar may be outdated");
+    }
+
+    @Test
+    void theFoldersOfAManifestAreNamedOnEveryPathToABuild() throws Exception {
+        Repository.jar(file("bench.jar"), "Class-Path: conf/ . lib.jar /absolute/\n", "META-INF/MANIFEST.MF");
+        repository.commitAll("one");
+
+        builds(null, "bench.jar").current();
+        here().baseline(".");
+        withPlugins(Path.of("bench.jar")).current();
+        repository.builds().baseline("HEAD");
+        repository.builds().baseline("HEAD");
+
+        assertThat(repository.notes())
+                .filteredOn(note -> note.contains("Class-Path (conf/, .)"))
+                .hasSize(5);
     }
 
     @Test
