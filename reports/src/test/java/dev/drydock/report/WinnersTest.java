@@ -208,7 +208,7 @@ class WinnersTest {
         variant("b", 31, 10, 20).with(Measures.LOST, 0.03);
 
         assertThat(text(sweep.run()))
-                .contains("`policy` changed the loss rate, but its effect on this measure needs more trials (try"
+                .contains("`policy` changed the loss rate, but its effect on the p99 latency needs more trials (try"
                         + " --trials ");
     }
 
@@ -218,7 +218,7 @@ class WinnersTest {
         variant("b", 31, 10, 20);
 
         assertThat(text(sweep.run()))
-                .containsPattern("too few trials to tell whether `policy` matters \\(try --trials \\d+\\)")
+                .containsPattern("too few trials to tell whether `policy` affects the p99 latency \\(try --trials \\d+\\)")
                 .doesNotContain("no significant");
     }
 
