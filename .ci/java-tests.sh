@@ -43,6 +43,11 @@ tests_of_groups() {
   classes_of_groups | tests_of slow "-Dgroups=simulation | $outside_tags"
 }
 
+# Naming the classes saves a JVM for each module without such tests, and the loading of all other classes.
+outside_tests() {
+  test_classes "Tag\(\"(${outside_tags// /})\"\)|@WithDocker" | tests_of slow "-Dgroups=$outside_tags" -Dforbiddenapis.skip
+}
+
 # No tag is left out, but the seeds stay fixed, as they would not with -Plong.
 given_classes() {
   printf '%s\n' "${given_tests[@]}" | tests_of given -Dexcluded.test.groups=none
@@ -68,7 +73,7 @@ one_long_class() {
 
 java_tests() {
   if [ "$whole" = 1 ]; then
-    part "tests with processes, browsers or Docker" maven_tests slow "-Dgroups=$outside_tags" -Dforbiddenapis.skip
+    part "tests with processes, browsers or Docker" outside_tests
     return
   fi
   [ -z "$(classes_of_groups)" ] || part "tests with many trials, processes, browsers or Docker" tests_of_groups
