@@ -262,7 +262,9 @@ final class Remedies {
         return switch (kind) {
             case NO_MAJORITY, NO_CONNECTED_MAJORITY, NO_QUORUM -> "nodes.group.count";
             case CONTAINERS_DOWN -> "minReady up 5s; !budget={ maxUnavailable: 1 }";
-            case ELECTION, ELECTION_OR_RETURN, LEADER_AWAY, FIRST_ELECTION -> ELECT;
+            // A real system accepts a short timeout only with a short heartbeat.
+            case ELECTION, ELECTION_OR_RETURN, LEADER_AWAY, FIRST_ELECTION ->
+                all(ELECT, "nodes.like? electionTimeout=300ms..600ms & heartbeat=50ms");
             case FAILING_ELECTIONS, DEPOSED -> ELECT.replace("down", "up");
             case STUCK_LEADER -> all("checkQuorum=true", ELECT);
             case DISRUPTED -> "preVote=true";

@@ -1,5 +1,6 @@
 package dev.drydock.scenario.remark;
 
+import dev.drydock.scenario.Preset;
 import dev.drydock.engine.node.HeadStart;
 import dev.drydock.paxos.multi.MultiPaxosOptions;
 import dev.drydock.raft.RaftOptions;
@@ -162,6 +163,20 @@ final class GroupNeeds implements RemarkRule {
                 remarkOnUpperEnd(view, raft);
             }
         }
+    }
+
+    /** Finds timers with which real etcd would not start. */
+    static List<Remark> refusedByEtcd(VariantView view) {
+        if (view.scenario().nodes().flatMap(nodes -> nodes.like()).equals(Optional.of(Preset.ETCD))
+                && view.trial().cluster().isPresent()
+                && cluster(view).group().protocol().options() instanceof RaftOptions raft
+                && raft.electionTimeout().minNanos() / 5 < raft.heartbeat().toNanos()) {
+            return List.of(Remark.ofRefused(
+                    "nodes.raft.electionTimeout",
+                    "is simulated, but etcd refuses a timeout shorter than five heartbeats",
+                    "raise it, or lower nodes.raft.heartbeat"));
+        }
+        return List.of();
     }
 
     private static void remarkOnUpperEnd(VariantView view, RaftOptions raft) {

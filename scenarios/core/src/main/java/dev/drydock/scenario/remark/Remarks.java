@@ -109,6 +109,7 @@ public final class Remarks {
                         ConnectionNeeds.misleading(variant.services()),
                         ProxyValues.remarks(variant.services()),
                         ProtocolModel.remarks(view),
+                        GroupNeeds.refusedByEtcd(view),
                         ShardNeeds.fewKeys(view),
                         CpuSettings.remarks(view),
                         OrchestratorSettings.remarks(view),

@@ -613,4 +613,19 @@ class CureSearchTest {
             assertThatIllegalArgumentException().isThrownBy(() -> new CureSearch(run, record, CureBudget.SMALL));
         }
     }
+
+    @Test
+    void aTimeoutThatEtcdRefusesIsNotTried() {
+        Screen screen = screen(ScenarioRun.of(new ScenarioText("etcd.yaml", """
+                scenario: A failover
+                duration: 6s
+                nodes: { like: etcd, group: { protocol: raft } }
+                workload: { arrivals: { poisson: 20/s } }
+                faults: [{ at: 3s, crash: leader }]
+                expect: [outage < 500ms]
+                """)));
+
+        assertThat(screen.with(List.of("nodes.raft.electionTimeout=499ms"))).isEmpty();
+        assertThat(screen.with(List.of("nodes.raft.electionTimeout=500ms"))).isPresent();
+    }
 }
