@@ -264,10 +264,10 @@ public enum RequestKind implements CauseKind {
     WHILE_FAULTY("{cause}-{faulty}", "{cause} with {faulty} servers", "{cause} while there were {faulty} servers", ""),
 
     // Why requests wait.
-    BUSY(", which was {share} busy", "{count key}"),
+    BUSY(", which was {utilisation} busy", "{count key}"),
     HANDSHAKES(", where handshakes were more work than the requests", "connections.connectCost"),
     TOO_SMALL(", which cannot keep up with the traffic", "{count key}"),
-    UNEXPLAINED(", whose servers were {share} busy on average", ""),
+    UNEXPLAINED(", whose servers were {utilisation} busy on average", ""),
     BUSIEST(", whose busiest server was {share} busy", "{key}"),
     KEPT_OUT(", while {server:server}, up since {time}, was still kept out by `{key}`", "{key}"),
     MOSTLY_IDLE(", although it was only {share} busy", "{limit}"),

@@ -1,5 +1,6 @@
 package dev.drydock.record.cause;
 
+import java.util.stream.IntStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,10 +11,15 @@ import java.util.Map;
  * Of different details or keys, the one that explains most is kept.
  */
 public final class TermMerger {
+    private static final String UTILISATION = "utilisation";
+
     /** By the kind and the names among its arguments, so that a value stays with its key. */
     private final Map<List<String>, Alike> choices = new LinkedHashMap<>();
 
-    private static final class Alike {
+    /** Utilisation decides which detail an occurrence has, so its range must cover all of them. */
+    private final Map<String, TermMerger> shared = new LinkedHashMap<>();
+
+    private final class Alike {
         final Term first;
         final List<TermMerger> arguments;
         double weight;
@@ -24,7 +30,11 @@ public final class TermMerger {
         Alike(Term first) {
             this.first = first;
             this.arguments =
-                    first.arguments().stream().map(any -> new TermMerger()).toList();
+                    IntStream.range(0, first.arguments().size())
+                    .mapToObj(at -> first.hasRow() && first.row().parameters().indexOf(UTILISATION) == at
+                            ? shared.computeIfAbsent(UTILISATION, any -> new TermMerger())
+                            : new TermMerger())
+                    .toList();
         }
     }
 

@@ -85,4 +85,14 @@ class CauseMergerTest {
         assertThat(cause.keyInWords()).isEqualTo("autoscale of pay");
         assertThat(cause.traits()).containsExactly(CauseTrait.NEEDS_REPLICAS);
     }
+
+    @Test
+    void utilisationCoversTheTrialsThatWereNotQuiteBusy() {
+        Cause cause = merged(
+                queue(RequestKind.UNEXPLAINED.of(Term.share(0.78))),
+                queue(RequestKind.BUSY.of(Term.share(0.81), "replicas")),
+                queue(RequestKind.BUSY.of(Term.share(0.82), "replicas")));
+
+        assertThat(cause.reason()).endsWith("78–82 % busy (replicas)");
+    }
 }
