@@ -142,7 +142,7 @@ public final class CompareCommand implements Callable<Integer> {
         }
         int trials = options.trials == null ? ComparisonChoices.USUAL.trials() : options.trials;
         ComparisonChoices choices = new ComparisonChoices(key, policies, measure, baseline, !withoutReferences, trials);
-        return new SimulatedRun(spec, options).run(watch, (given, run) -> run.compared(choices));
+        return new SimulatedRun(spec, options).withPolicies(policies).run(watch, (given, run) -> run.compared(choices));
     }
 
     private int compareRuns() {

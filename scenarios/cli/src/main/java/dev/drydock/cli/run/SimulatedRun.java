@@ -1,5 +1,9 @@
 package dev.drydock.cli.run;
 
+import dev.drydock.scenario.run.PolicyList;
+import dev.drydock.scenario.text.Mistakes;
+import dev.drydock.scenario.text.Mistake;
+import dev.drydock.scenario.text.Setting;
 import dev.drydock.cli.given.GivenOptions;
 import dev.drydock.cli.given.GivenRun;
 import dev.drydock.cli.given.GivenScenario;
@@ -40,6 +44,7 @@ final class SimulatedRun {
     private final SearchOptions searching;
     private final CureOptions curing;
     private final RunResults results;
+    private String policies;
 
     SimulatedRun(CommandSpec spec, RunOptions options) {
         this(spec, options, null, null);
@@ -52,6 +57,28 @@ final class SimulatedRun {
         this.spec = spec;
         this.options = options;
         this.results = new RunResults(spec, options.results.json(), options.results.quiet());
+    }
+
+    /** Gives the value of {@code --policies}, which may be null, to a service that has no policy. */
+    SimulatedRun withPolicies(String list) {
+        this.policies = list;
+        return this;
+    }
+
+    private ScenarioRun read(GivenScenario given, Protocols protocols) {
+        List<Setting> settings = new ArrayList<>(options.scenario.parsed(options.settings()));
+        try {
+            return given.toRun(settings, protocols);
+        } catch (Mistakes wrong) {
+            String service = wrong.all().stream()
+                    .map(Mistake::path)
+                    .filter(path -> policies != null && path.matches("services\\.[\\w-]+"))
+                    .findFirst()
+                    .orElseThrow(() -> wrong);
+            List<String> all = PolicyList.of(policies, protocols.policiesAndBrokers().keySet());
+            settings.add(Setting.parse("--policies " + policies, service + ".balancer.policy=" + all));
+            return given.toRun(settings, protocols);
+        }
     }
 
     /**
@@ -94,7 +121,7 @@ final class SimulatedRun {
         });
         GivenOptions typed = new GivenOptions(spec);
         String command = typed.repeatingCommand(given);
-        ScenarioRun run = ranking.apply(given, given.toRun(options.scenario.parsed(options.settings()), protocols))
+        ScenarioRun run = ranking.apply(given, read(given, protocols))
                 .repeatedBy(search.map(each -> each.command(command)).orElse(command));
         Optional<BoundarySearch> boundary = search.map(each -> new BoundarySearch(run, each.goal()));
         Loaded loaded = boundary.map(BoundarySearch::loaded).orElse(run.loaded());

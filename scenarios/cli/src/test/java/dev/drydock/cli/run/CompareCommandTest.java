@@ -258,6 +258,7 @@ class CompareCommandTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             --policies=randm,jsq                   | --policies: unknown policy 'randm'; did you mean 'random'?
+            --policies=least-connections           | did you mean 'least-outstanding'?
             --policies=random,,jsq                 | --policies: expected a name, or a name with options such as power-of-d{d: 3}, found ''
             --measure=sojourn.p98                  | --measure: unknown measure 'sojourn.p98'; did you mean 'sojourn.p90'?
             --measure=utilisation                  | --measure: neither higher nor lower utilisation is better, so it cannot rank policies
@@ -291,5 +292,14 @@ class CompareCommandTest {
         assertThat(drydock("list", "policy", "power-of").err()).contains("did you mean 'power-of-d'?");
         assertThat(drydock("list", "policy").status()).isEqualTo(2);
         assertThat(drydock("list", "measures", "x").status()).isEqualTo(2);
+    }
+
+    @Test
+    void theOptionSuppliesAMissingPolicy() throws IOException {
+        Files.writeString(scenario, SCENARIO.replaceAll(" *balancer.*\n", ""));
+
+        assertThat(compare().err()).contains(":5:3: services.api: needs a policy");
+        Done done = compare("--policies", "round-robin,jsq", "--no-references", "--no-report", "--json");
+        assertThat(names(done.json().path("comparisons").path(0))).containsExactly("jsq", "round-robin");
     }
 }

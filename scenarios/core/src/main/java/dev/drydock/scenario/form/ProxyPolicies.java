@@ -16,6 +16,8 @@ public final class ProxyPolicies {
      */
     public static Optional<String> question(String name) {
         return policy(name, Proxy.values())
+                .or(() -> Optional.of("least-outstanding")
+                        .filter(any -> name.toLowerCase(Locale.ROOT).matches("least[-_]?(connection|request)s?")))
                 .map(policy -> "; did you mean '" + policy + "'?"
                         + (policy.equals("weighted-round-robin")
                                 ? " Unlike 'round-robin', it uses weights, as proxies do"

@@ -170,7 +170,7 @@ public record RecordForm<R>(
                 }
             }
         }
-        return map.mistake(message);
+        return map.mistakeInWhole(message);
     }
 
     private static <T> String usual(Key<?, T> key) {
@@ -226,7 +226,13 @@ public record RecordForm<R>(
         return form instanceof NamedForm<?> named ? named.form() : form;
     }
 
-    private static <T> boolean read(
+    /** Returns true if an unknown key, which has its own error, is nearest to this one. */
+    private boolean isMisspelt(String name, YamlValue map) {
+        return map.places().keySet().stream()
+                .anyMatch(written -> Nearest.to(written, names()).equals(Optional.of(name)));
+    }
+
+    private <T> boolean read(
             YamlValue map, Optional<YamlValue> entry, Key<?, T> key, Map<String, Object> values) {
         if (entry.isPresent()) {
             if (entry.get().isNothing() && !key.form().acceptsNothing()) {
@@ -241,7 +247,9 @@ public record RecordForm<R>(
             return read.isPresent();
         }
         if (key.presence() == Key.Presence.REQUIRED) {
-            map.mistake("required key '" + key.name() + "' is missing: " + key.about());
+            if (!isMisspelt(key.name(), map)) {
+                map.mistake("required key '" + key.name() + "' is missing: " + key.about());
+            }
             return false;
         }
         key.whenAbsent().ifPresent(value -> values.put(key.name(), value));

@@ -68,8 +68,8 @@ final class DeployedKeys {
                 .optional(
                         "orchestrator",
                         deferred(() -> new OneOrMoreForm<>(OrchestratorKeys.form(protocols))),
-                        "What decides which container runs where; `drydock list orchestrators` lists all. Several in a"
-                                + " list: each makes a variant.",
+                        "What decides which container runs where; `drydock list orchestrators` lists all."
+                                + " A list runs one variant for each.",
                         "swarm",
                         nodes -> nodes.deployed().map(Deployed::orchestrators))
                 .key(

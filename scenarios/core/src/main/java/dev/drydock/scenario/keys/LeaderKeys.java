@@ -22,7 +22,7 @@ final class LeaderKeys {
                         "policy",
                         new OneOrMoreForm<>(policy(protocols)),
                         LeadersSpec.NONE.policies(),
-                        "How leaders are moved; `drydock list leader-policies` lists all. Several in a list: each makes a variant.",
+                        "How leaders are moved; `drydock list leader-policies` lists all. A list runs one variant for each.",
                         LeadersSpec::policies)
                 .including(rounds, LeadersSpec::rounds)
                 .build(map -> new LeadersSpec(map.the("policy"), rounds.build().apply(map)));

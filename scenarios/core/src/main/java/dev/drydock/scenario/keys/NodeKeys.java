@@ -149,7 +149,7 @@ final class NodeKeys {
                         new OneOrMoreForm<>(Forms.pluggable(
                                 "a protocol",
                                 List.copyOf(protocols.inScenarios().keySet()))),
-                        "The protocol by name: `drydock list protocols`. Several in a list: each makes a variant.",
+                        "A name from `drydock list protocols`. A list runs one variant for each.",
                         "raft",
                         NodeGroup::protocols)
                 .optional(

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /** The key {@code consumers.prefetch}: another place for {@code rabbitmq.prefetch}, where a list makes one variant of each value. */
 final class RabbitMqPrefetch {
-    static final String ABOUT = "The same as rabbitmq.prefetch. Several in a list: each makes a variant.";
+    static final String ABOUT = "The same as rabbitmq.prefetch. A list runs one variant for each.";
 
     static final Form<List<Integer>> FORM = new OneOrMoreForm<>(
             Forms.INTEGER.as(count -> RabbitMqSpec.DEFAULTS.withPrefetch(count).prefetch(), count -> count));

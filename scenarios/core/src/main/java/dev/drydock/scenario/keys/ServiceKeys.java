@@ -152,7 +152,7 @@ final class ServiceKeys {
         ServersSpec servers = map.the("servers");
         BalancerSpec balancer = map.<BalancerSpec>maybe("balancer").orElse(BalancerSpec.ROUTED);
         if (balancer.policies().isEmpty() && servers.containers().isEmpty()) {
-            throw new IllegalArgumentException("the balancer needs a policy, such as balancer: { policy: random }");
+            throw new IllegalArgumentException("needs a policy, even for one server: add balancer: { policy: random }");
         }
         requireZones(servers, balancer);
         Optional<MeasuredSpec> measured = map.maybe("measured");
@@ -215,9 +215,8 @@ final class ServiceKeys {
                 .optional(
                         "policy",
                         new OneOrMoreForm<>(PolicyKeys.form(protocols)),
-                        "How a server is chosen; `drydock list policies` lists all. Several in a list: each makes a"
-                                + " variant. Default for containers: in turn under Swarm and Compose, at random"
-                                + " elsewhere.",
+                        "How a server is chosen; `drydock list policies` lists all. A list runs one variant for each."
+                                + " Required except for containers, which default to their orchestrator's own policy.",
                         "random",
                         balancer -> balancer.policies().isEmpty() ? Optional.empty() : Optional.of(balancer.policies()))
                 .optional(

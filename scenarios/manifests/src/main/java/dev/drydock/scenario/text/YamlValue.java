@@ -39,6 +39,16 @@ public final class YamlValue {
         return new YamlValue(document, part.node, path).mistake(message);
     }
 
+    /** Notes an error of a whole map. An indented map is marked at its own key, since its first entry is not at fault. */
+    public <T> Optional<T> mistakeInWhole(String message) {
+        int dot = path.lastIndexOf('.');
+        (dot < 0 ? Optional.of(root()) : root().below(path.substring(0, dot)))
+                .filter(any -> node instanceof MappingNode map && map.getFlowStyle() == FlowStyle.BLOCK)
+                .filter(any -> root().below(path).filter(own -> own.node.equals(node)).isPresent())
+                .ifPresentOrElse(outer -> outer.mistakeAtKey(path.substring(dot + 1), message), () -> mistake(message));
+        return Optional.empty();
+    }
+
     /** Returns what to add to an error about a missing value if a comment stands in its place; otherwise nothing. */
     public String commentAdvice() {
         return document.precedesComment(node)
