@@ -72,7 +72,7 @@ class CuresShownTest {
                         .replace('\n', ' '))
                 .contains(
                         "With `b: 1`,",
-                        "This leaves no headroom for 20 % more load or 20 % more work. This requires a code change.");
+                        "It may not pass with 20 % more load or 20 % more work. This requires a code change.");
     }
 
     @Test

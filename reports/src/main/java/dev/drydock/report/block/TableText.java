@@ -91,7 +91,7 @@ final class TableText {
                 .map(this::heading)
                 .filter(heading -> !heading.isEmpty())
                 .collect(Collectors.joining(", "));
-        String note = TextStyle.wrap(style.shown("A wider terminal also shows: " + gone + "."), room, indent);
+        String note = TextStyle.wrap(style.shown("Columns that do not fit: " + gone + "."), room, indent);
         return fitted(kept) + (gone.isEmpty() || style.isShort() ? "" : indent + style.faint(note) + "\n");
     }
 

@@ -62,7 +62,7 @@ record RankingsAnswer(RunRecord run, List<Contest> contests, int all) {
     private String leads() {
         Map<String, List<Contest>> byLeader = new LinkedHashMap<>();
         contests.forEach(contest -> byLeader.computeIfAbsent(
-                        leader(contest, row -> contest.spelledOut(row).name()), key -> new ArrayList<>())
+                        leader(contest, row -> contest.spelledOut(row).name(), " leads"), key -> new ArrayList<>())
                 .add(contest));
         List<String> parts = byLeader.entrySet().stream()
                 .limit(MOST_NAMED)
@@ -71,13 +71,17 @@ record RankingsAnswer(RunRecord run, List<Contest> contests, int all) {
         int rest =
                 byLeader.values().stream().skip(MOST_NAMED).mapToInt(List::size).sum();
         if (rest > 0) {
-            parts.add("for " + CountText.grouped(rest, "more comparison") + " see below");
+            parts.add("see below for " + CountText.grouped(rest, "more comparison"));
         }
-        return "Best by " + measure().phrase() + ": " + String.join("; ", parts) + ".";
+        return "Ranked by " + measure().phrase() + ": " + String.join("; ", parts) + ".";
     }
 
     /** Names the best variant, and those that the trials do not tell from it. */
     static String leader(Contest contest, Function<Row, String> name) {
+        return leader(contest, name, "");
+    }
+
+    private static String leader(Contest contest, Function<Row, String> name, String verb) {
         List<Row> competing = contest.rows().stream().filter(Row::competes).toList();
         List<String> best = competing.stream()
                 .filter(row -> row.isBesideBest()
@@ -91,8 +95,8 @@ record RankingsAnswer(RunRecord run, List<Contest> contests, int all) {
             return "no clear best";
         }
         return best.size() > 1 || contest.winner().isPresent()
-                ? ListText.of(best, "or")
-                : best.getFirst() + (competing.size() == 1 ? " (the only eligible one)" : " (not certain)");
+                ? ListText.of(best, "or") + verb
+                : best.getFirst() + verb + (competing.size() == 1 ? " (the only eligible one)" : " (not certain)");
     }
 
     /** Names the largest loss of a ranked variant, if it could affect the measure. */

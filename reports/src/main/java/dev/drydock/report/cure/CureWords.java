@@ -93,7 +93,7 @@ public final class CureWords {
                 joined(
                         found.curedBySweep()
                                 ? "The variant " + change(cure.set(), List.of())
-                                        + " passed. Its headroom was not checked."
+                                        + " passed. Extra load was not tested."
                                 : Words.sentence(change(cure.set(), cure.proxyLines()) + ", "
                                         + effect(cure.shift(), "and") + "the run passed"),
                         worse.isEmpty() ? "" : "However, " + String.join(", and ", worse) + ".",
@@ -119,7 +119,7 @@ public final class CureWords {
                         cure.caveats().contains(Cures.Caveat.NO_TIMING_MARGIN) ? "later or longer events" : "")
                 .filter(each -> !each.isEmpty())
                 .toList();
-        return lacks.isEmpty() ? "" : "This leaves no headroom for " + ListText.of(lacks, "or") + ".";
+        return lacks.isEmpty() ? "" : "It may not pass with " + ListText.of(lacks, "or") + ".";
     }
 
     /** A cure may change the key that selects its variant. */
@@ -140,7 +140,7 @@ public final class CureWords {
             case BUDGET -> "No cure was found within the budget (" + reruns + ").";
             case DONE ->
                 found.tried().isEmpty()
-                        ? "No cure was found: no setting could be tried."
+                        ? "No cure was found: there were no settings to try."
                         : "No cure was found in " + reruns + ".";
         };
         String tried = found.tried().isEmpty()

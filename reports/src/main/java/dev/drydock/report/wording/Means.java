@@ -34,7 +34,7 @@ public final class Means {
     public static final String RISING = " ↑";
 
     /** Explains {@link #RISING}. */
-    public static final String RISING_REASON = "the backlog kept growing, so this measures the length of the run.";
+    public static final String RISING_REASON = "the backlog kept growing, so this depends on the run's length.";
 
     private static final String[][] SYMBOLS = {
         {LeftOutWords.SIGN, "counts successes only"},

@@ -138,7 +138,7 @@ class CureOptionsTest {
         assertThat(done.out())
                 .contains(
                         "Impatient callers",
-                        "\nThe variant with `caller.timeout: 1s` passed. Its headroom was not checked.\nRecord: ");
+                        "\nThe variant with `caller.timeout: 1s` passed. Extra load was not tested.\nRecord: ");
         assertThat(stored().reruns()).isZero();
     }
 

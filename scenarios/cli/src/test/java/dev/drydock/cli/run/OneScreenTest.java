@@ -256,7 +256,7 @@ class OneScreenTest {
                 .containsSubsequence(
                         "electionTimeout = 300ms..600ms\n",
                         "vs. the best",
-                        "\n\nBest by longest outage: `timeout: 250ms`");
+                        "\n\nRanked by longest outage: `timeout: 250ms`");
         assertThat(Answer.selection(RunFolder.open(out()).read())
                         .cause()
                         .orElseThrow()

@@ -151,7 +151,8 @@ class RankingHeadlineTest {
                                         + " servers: { count: 4 }"));
 
         assertThat(run.answer())
-                .startsWith("Best by p99 latency: `jsq` with `faults: none`; `round-robin` with `faults: sinkhole`."
+                .startsWith("Ranked by p99 latency: `jsq` leads with `faults: none`;"
+                        + " `round-robin` leads with `faults: sinkhole`."
                         + " Variants that lose more requests are ranked last: with `faults: sinkhole`, `jsq` lost"
                         + " 45.0 % and `round-robin` lost 25.0 %.");
     }

@@ -86,7 +86,7 @@ record BoundWords(BoundJudge judge, List<ServiceSpec> services) {
             case VALUE ->
                 seen(samples)
                         + (ruling.status() == Status.UNDECIDED
-                                ? "; the percentile is within its rounding of the bound, so loosen the bound by 0.1 %"
+                                ? "; the percentile is within rounding error of the bound, so loosen the bound by 0.1 %"
                                 : doubt(ruling) + onAverage(ruling));
             case UNANSWERED ->
                 (bound.measure().unit() == Unit.NANOSECONDS ? "more than " : "")
@@ -109,7 +109,7 @@ record BoundWords(BoundJudge judge, List<ServiceSpec> services) {
         };
     }
 
-    /** Says if all trials together are on the other side of the bound, or else if the interval reaches across it. */
+    /** Says if all trials together are on the other side of the bound, or else if the interval contains it. */
     private String doubt(Ruling ruling) {
         boolean held = ruling.status() == Status.HELD;
         return PooledPercentile.of(
@@ -132,7 +132,7 @@ record BoundWords(BoundJudge judge, List<ServiceSpec> services) {
     }
 
     private static String close(Ruling ruling) {
-        return ruling.isClose() ? "; the interval reaches across the bound, run more trials to be sure" : "";
+        return ruling.isClose() ? "; too close to call without more trials" : "";
     }
 
     private String notOver(MeasureSummary samples) {
@@ -148,7 +148,7 @@ record BoundWords(BoundJudge judge, List<ServiceSpec> services) {
         String where = growing == trials() ? "" : " in " + growing + " of " + CountText.grouped(trials(), "trial");
         return "there is no steady state" + where
                 + switch (ruling.status()) {
-                    case BROKEN -> ", and no such bound holds while the backlog grows";
+                    case BROKEN -> ", and the bound cannot hold while the backlog grows";
                     case UNDECIDED ->
                         ", so it may not last; if the overload is intended, add overloaded = 100% to expect";
                     case HELD -> "";
