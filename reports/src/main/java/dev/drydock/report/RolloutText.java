@@ -160,7 +160,7 @@ public record RolloutText(RunRecord record, List<String> workloads, List<String>
         row.add(Cell.of(
                 WorkloadsSection.neverAllServed(variant, owner)
                         ? WorkloadsSection.NEVER_ALL
-                        : least.map(each -> Quantities.percent(each.min())).orElse("")));
+                        : least.map(each -> meanAndWorst(variant, each)).orElse("")));
         row.add(Cell.of(Variants.summary(variant, prefix + Measures.DEGRADED)
                 .map(each -> each.max() == 0 ? "0 s" : Means.value(variant, each))
                 .orElse("")));
@@ -169,6 +169,12 @@ public record RolloutText(RunRecord record, List<String> workloads, List<String>
                         + each.samples().size())
                 .orElse("")));
         return row;
+    }
+
+    /** The mean comes first, because cures and the table of containers show it. */
+    private static String meanAndWorst(VariantRecord variant, MeasureSummary share) {
+        return Means.rounded(variant, share)
+                + (share.min() < share.max() ? " (worst " + Quantities.percent(share.min()) + ")" : "");
     }
 
     private static String name(VariantRecord variant, String only) {

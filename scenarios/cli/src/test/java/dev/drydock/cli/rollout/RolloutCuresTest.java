@@ -74,6 +74,15 @@ class RolloutCuresTest {
     }
 
     @Test
+    void theTableShowsTheMeanThatACureQuotesAndTheWorstTrial() throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("api.yaml"),
+                FULL + "  strategy: { rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } }");
+        assertThat(text(Done.drydock("rollout", file, "--update=api", "--for=4m")))
+                .containsPattern("[456]\\d(\\.\\d)? % \\(worst 33.3 %\\)");
+    }
+
+    @Test
     @Tag("simulation")
     void aSurgeWithoutRoomIsCuredByASettingBeforeMoreMachines() throws IOException {
         String strategy = found("rollingUpdate: \\{.*?}", words(rollout(FULL, "--update=api", "--json")));

@@ -35,7 +35,8 @@ import java.util.stream.Stream;
 /** Puts the result of a change into a table and an answer. */
 public record ChangeAnswer(ChangeResult result) {
 
-    public String render(TextStyle style) {
+    /** @param drained the name of the machine, if the change is a drain */
+    public String render(Optional<String> drained, TextStyle style) {
         Screen screen = new Screen(style);
         screen.add(Need.MAIN, List.of(new Block.Heading("The " + result.change()), table()));
         result.version()
@@ -46,6 +47,12 @@ public record ChangeAnswer(ChangeResult result) {
         result.real().filter(real -> !real.reason().isEmpty()).ifPresent(real -> reasons.add(sentence("Real: ", real)));
         if (!worst().reason().isEmpty()) {
             reasons.add(sentence(result.real().isPresent() ? "Model: " : "Cause: ", worst()));
+        }
+        long idle = result.model().stream()
+                .filter(each -> each.succeeds() && each.workloads().stream().allMatch(pods -> pods.toEvict() == 0))
+                .count();
+        if (idle > 0 && drained.isPresent()) {
+            reasons.add("In " + CountText.of(idle, "trial") + ", " + drained.get() + " had no pods to evict.");
         }
         result.failures().stream()
                 .skip(answersWithFailure() ? 1 : 0)

@@ -317,7 +317,8 @@ public final class ClusterChange {
                 .findFirst();
     }
 
-    Optional<String> drainedNode() {
+    /** Returns the name of the machine to drain; empty for an update. */
+    public Optional<String> drainedNode() {
         return drained().map(machine -> machines().machines().get(machine).name());
     }
 
