@@ -66,7 +66,7 @@ class PlayerNext {
       .sort((a, b) => FROM_CLIENT.test(a.text) - FROM_CLIENT.test(b.text) || a.position - b.position);
     const never = coming.filter(each => !(each.position > position));
     if (!coming.length) {
-      return make('p', { className: 'note' }, 'Nothing is under way.');
+      return make('p', { className: 'note' }, 'No message is in flight.');
     }
     return make('ul', {}, ...first.map(each => {
       const go = button('', () => this.#player.go(each.position), { className: 'choice' });
@@ -79,7 +79,7 @@ class PlayerNext {
     const messages = next.filter(({ command }) => OF_MESSAGES.test(command));
     const byNode = Map.groupBy(next.filter(each => !messages.includes(each)), ({ node }) => node);
     return [
-      make('ul', { ariaLabel: 'Messages under way' }, ...messages.map(each => make('li', {}, this.#choice(each.text, each, 'choice'),
+      make('ul', { ariaLabel: 'Messages in flight' }, ...messages.map(each => make('li', {}, this.#choice(each.text, each, 'choice'),
         ...(each.others ?? []).map(command => this.#choice(shortChoice({ command, text: command }), { ...each, command }, 'other'))))),
       make('dl', { className: 'by-node' }, ...[...byNode].sort(([a], [b]) => !a - !b || a.localeCompare(b, 'en', { numeric: true })).map(([node, choices]) => make('div', {}, make('dt', {}, node || 'All'),
         make('dd', {}, ...choices.map(each => this.#choice(shortChoice(each), each, 'other')))))),

@@ -186,8 +186,8 @@ final class Transitions {
     /** Accepts candidates again, because the minimum election timeout has passed without a message from the leader. */
     RaftState awaitRandomPart(RaftState state, Effects<RaftMessage> effects) {
         effects.explain(
-                () -> (options.watchConnections() ? "has lost its leader" : "has not heard its leader for a while")
-                        + ": it listens to candidates again, and starts an election after a "
+                () -> (options.watchConnections() ? "has lost its leader" : "has not heard from its leader recently")
+                        + ": it can vote again, and starts an election at its next timeout, after a "
                         + (options.ranked() ? "fixed" : "random") + " delay (Raft dissertation §4.2.3)");
         if (options.ranked()) {
             restartElectionTimer(effects);

@@ -66,9 +66,9 @@ class CompletenessTest {
             delimiter = '|',
             value = {
                 "8 | | web never had all replicas serving: at most 0 of 3",
-                "0.5 | { at: 5s, scale: web, to: 50 } | scale web to 50 at 5 s was not finished at the end: 12 available",
+                "0.5 | { at: 5s, scale: web, to: 50 } | scale web to 50 at 5 s did not finish during the trial: 12 available",
                 "0.5 | { at: 45s, update: web } | update web is planned for 45 s, but the trial ends at 30 s",
-                "0.5 | { at: 29900ms, drain: m1 } | drain m1 at 29.9 s was not finished at the end: 1 container left",
+                "0.5 | { at: 29900ms, drain: m1 } | drain m1 at 29.9 s did not finish during the trial: 1 container left",
             })
     void whatIsNotFinishedIsSaidWithItsReason(String cpu, String changes, String reason) throws Mistakes {
         assertThat(complete(CONTAINERS.formatted("swarm", cpu, changes == null ? "" : changes)))
@@ -107,7 +107,7 @@ class CompletenessTest {
                 complete(CONTAINERS.formatted("swarm", "0.5", "{ at: 5s, update: web, with: { start: 60s } }"));
 
         assertThat(verdict.status()).isEqualTo(Status.UNDECIDED);
-        assertThat(verdict.detail()).startsWith("update web at 5 s was not finished at the end: updating");
+        assertThat(verdict.detail()).startsWith("update web at 5 s did not finish during the trial: updating");
     }
 
     @Test

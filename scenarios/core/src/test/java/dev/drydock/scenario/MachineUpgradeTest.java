@@ -70,7 +70,7 @@ class MachineUpgradeTest {
         assertThat(complete(record).status()).isEqualTo(Verdict.Status.BROKEN);
         assertThat(complete(record).detail())
                 .contains(
-                        "upgrade 3 machines at 30 s was not finished at the end: none is done, m1 is being drained",
+                        "upgrade 3 machines at 30 s did not finish during the trial: none is done, m1 is being drained",
                         "the disruption budget of web needs 3 healthy pods and has 3; try: kubectl get pdb,pods");
         assertThat(seconds(record, Measures.UPGRADE_HELD)).isBetween(560.0, 571.0);
     }

@@ -31,8 +31,9 @@ final class MistakesPage {
             protocol's code cannot handle.""");
         page.heading(2, "The mistakes");
         page.paragraph("""
-            The last column names one [invariant](first-protocol.md#the-laws-that-are-checked) that the mistake can break; others often
-            follow. A mistake that breaks only *progress* violates no invariant, but can keep the group from serving its clients.
+            The last column names one [invariant](first-protocol.md#the-laws-that-are-checked) that the mistake can break;
+            `explore` may find another first. A mistake that breaks only *progress* violates no invariant, but
+            can leave clients unserved.
             In the repository, each name links to a script that shows the damage; open it with `drydock play FILE`.""");
         List<List<String>> rows = new ArrayList<>();
         protocols

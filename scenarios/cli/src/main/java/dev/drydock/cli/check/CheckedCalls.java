@@ -193,7 +193,7 @@ final class CheckedCalls<S> implements Checked {
         }
         Violation violation = checker.violation(() -> deadline.getAsBoolean() || isMemoryLow());
         Optional<String> remedy = checker.initialValueThatFits(violation, Deadline.brief())
-                .map(value -> "With --initial " + Call.text(value) + " there would be an order.");
+                .map(value -> "With --initial " + Call.text(value) + ", the history would be linearizable.");
         return Optional.of(new Explained(
                 key,
                 violation.title().toLowerCase(Locale.ROOT).replace(' ', '-'),

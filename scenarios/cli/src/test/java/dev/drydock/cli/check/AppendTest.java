@@ -50,7 +50,7 @@ class AppendTest {
             0 append `a` > fail nil; 1 get nil > ok `a`                         | Aborted read:
             1 get nil > ok `a`; 0 append `a` > ok nil                           | Seen too early:
             0 append `a` > ok nil; 1 get nil > ok `az`                          | saw `z` after `a`, but no append fits there.
-            1 get nil > ok `z`; 0 append `a` > ok nil                           | With --initial `z` there would be an order.
+            1 get nil > ok `z`; 0 append `a` > ok nil                           | With --initial `z`, the history would be linearizable.
             0 append `a` > info nil; 1 get nil > ok `a`; 1 get nil > ok ``      | which get -> `a` (process 1, line 4) had seen before it began.
             0 append `a` > info nil; 1 append `b` > info nil; 2 get nil > ok `ab`; 2 get nil > ok `ba` | Conflicting reads:
             0 append `a` > ok nil; 0 append `a` > ok nil; 1 get nil > ok `a`    | the string could only be `aa`

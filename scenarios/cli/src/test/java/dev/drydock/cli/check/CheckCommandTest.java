@@ -54,7 +54,7 @@ class CheckCommandTest {
             history.edn: not linearizable (5 operations, model cas-register)
 
             Stale read: process 1 read 1 (line 9), but write 2 (process 0, line 6) had replaced it before the read began.
-            If write 2 had been :info, there would be an order.
+            If write 2 had been :info, the history would be linearizable.
 
               line  process  operation  time ->
                  2        0  write 1    |---|
@@ -76,7 +76,7 @@ class CheckCommandTest {
         assertThat(out.toString())
                 .contains("Aborted read: process 2 read 638 (line 4), but write 638 (process 1, line 2) is recorded as"
                         + " :fail (:timeout).")
-                .contains("record it as :info; then there would be an order.")
+                .contains("record it as :info; then the history would be linearizable.")
                 .contains("     2        1  write 638, failed  |---|\n");
     }
 
@@ -87,7 +87,7 @@ class CheckCommandTest {
             {:process 0, :type :ok, :f :read, :value 42.0}
             """;
         check(read, "--initial", "42");
-        assertThat(out.toString()).contains("the value before the first write has another type");
+        assertThat(out.toString()).contains("the value before the first write has a different type");
     }
 
     @Test
@@ -114,8 +114,8 @@ class CheckCommandTest {
     void failedCasHasTwoReadings() throws IOException {
         assertThat(check(FAILED_CAS, "--failed-cas", "observed")).isEqualTo(1);
         assertThat(out.toString())
-                .contains("Unexplained failure: cas 1 -> 2 (process 0, line 6) failed, although the value was 1 all the"
-                        + " time after write 1 (process 0, line 2).");
+                .contains("Unexplained failure: cas 1 -> 2 (process 0, line 6) failed, although the value was 1"
+                        + " the whole time after write 1 (process 0, line 2).");
         out.getBuffer().setLength(0);
         assertThat(check(FAILED_CAS, "--failed-cas", "ignored")).isZero();
         assertThat(out.toString()).hasLineCount(1);

@@ -57,7 +57,7 @@ class OtherModelsTest {
                 "counter | 0 add 2 > ok 2; 0 add 3 > info 3; 1 read nil > ok 4 | the counter could only be 2 or 5.",
                 "multi-register | 0 txn [[:w :x 1] [:w :y 1]] > info nil; 1 txn [[:r :x nil] [:r :y nil]] > ok [[:r :x"
                         + " 1] [:r :y nil]] | could only be {:x nil, :y nil} or {:x 1, :y 1}.",
-                "multi-register | 1 read {:x nil, :y nil} > ok {:x 0, :y 0} | With --initial 0 there would be an order."
+                "multi-register | 1 read {:x nil, :y nil} > ok {:x 0, :y 0} | With --initial 0, the history would be linearizable."
             })
     void aWrongHistoryIsExplainedInOneSentence(String model, String operations, String sentence) {
         Path page = folder.resolve("why.html");

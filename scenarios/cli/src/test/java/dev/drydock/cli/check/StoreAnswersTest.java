@@ -86,7 +86,7 @@ class StoreAnswersTest {
         String reason = ", :error [:precondition-failed \"was 2\"]";
 
         assertThat(check(refused + reason).out())
-                .contains("not linearizable", "failed, although the value was 3 all the time after write 3");
+                .contains("not linearizable", "failed, although the value was 3 the whole time after write 3");
         assertThat(check(refused + reason, "--failed-cas=ignored").status()).isZero();
         assertThat(check(refused + "; 1 cas [2 4] > fail [2 4]" + reason).out())
                 .contains(": linearizable (3 operations on 1 object", CheckText.OTHER_READING);

@@ -50,7 +50,7 @@ class ExploreCommandTest {
                 .endsWith(Files.readString(saved).replaceFirst(" +# .*Checksum.*\n", ""));
         Path printed = Files.writeString(folder.resolve("printed.txt"), done.out());
         assertThat(words(drydock("play", printed, "--check").out()))
-                .contains("Failed.", "Leader Completeness is broken");
+                .contains("Failed.", "the protocol breaks Leader Completeness");
         Files.writeString(saved, Files.readString(saved).replace(" mistake=votes-for-stale-logs", ""));
         assertThat(drydock("play", saved, "--check").status()).isEqualTo(Exit.OK);
     }

@@ -57,7 +57,7 @@ class BudgetsAndWaitsTest {
             assertThat(lint(0, BOTH + budget(limit))).doesNotContain("budget-permits-nothing");
             assertThat(drain(0, "")).containsOnlyOnce("cannot evict pod");
         }
-        assertThat(lint(1, BOTH + budget("minAvailable: 4"))).containsOnlyOnce("of 4 replicas in 2 workloads, 4 must");
+        assertThat(lint(1, BOTH + budget("minAvailable: 4"))).containsOnlyOnce("4 of 4 replicas in 2 workloads must");
         assertThat(drain(1, "")).contains("budget team needs 4 healthy pods and has 4");
     }
 

@@ -285,7 +285,7 @@ class PlayCommandTest {
         assertThat(done.status()).isEqualTo(Exit.OK);
         assertThat(done.out()).contains("Time passes");
         assertThat(done.err())
-                .isEqualTo("warning: " + script + ", line 3: $ deliver n2 n1: no message is under way from n2 to n1\n");
+                .isEqualTo("warning: " + script + ", line 3: $ deliver n2 n1: no message is in flight from n2 to n1\n");
         assertThat(play("", script, "--check").status()).isEqualTo(Exit.FAILED);
     }
 
@@ -308,7 +308,7 @@ class PlayCommandTest {
                                 + ", line 2: $ strat: there is no command 'strat'; did you mean 'start'?\n"));
         assertThat(play("", "--script", "group 3; strat").err())
                 .isEqualTo("drydock: --script, command 2: strat: there is no command 'strat'; did you mean 'start'?\n");
-        assertThat(play("deliver\n", "raft").err()).isEqualTo("drydock: line 1: deliver: no message is under way\n");
+        assertThat(play("deliver\n", "raft").err()).isEqualTo("drydock: line 1: deliver: no message is in flight; fire a timer with 'next-timer'\n");
     }
 
     @ParameterizedTest

@@ -158,7 +158,7 @@ class ClientStoriesTest {
         ShortStory story = ShortStory.of(run.run()).orElseThrow();
         assertThat(story.minimal()).as(story.summary()).isTrue();
         String law = story.violation().substring(0, story.violation().indexOf(':'));
-        assertThat(check(story.script())).startsWith("Failed.").contains(law + " is broken");
+        assertThat(check(story.script())).startsWith("Failed.").contains("the protocol breaks " + law);
         assertThat(check(story.script().replace(" flaw=" + flaw, ""))).startsWith("Passed.");
         return story;
     }

@@ -206,7 +206,7 @@ class ShortStoryTest {
             fewer.remove(place);
             assertThat(check(String.join("\n", fewer), plugin).out())
                     .as(lines.get(place))
-                    .doesNotContain(" at step ");
+                    .doesNotContainPattern("the protocol breaks |is thrown");
         }
     }
 
@@ -313,7 +313,7 @@ class ShortStoryTest {
     private void assertIsRegressionTest(ShortStory story, Path plugin) throws IOException {
         Done broken = check(story.script(), plugin);
         assertThat(broken.status()).as(broken.err()).isEqualTo(1);
-        assertThat(broken.out()).contains(" at step ");
+        assertThat(broken.out()).containsPattern("the protocol breaks |is thrown");
         Done mended = check(story.script(), PlugIns.folder(folder, Mended.class));
         assertThat(mended.status()).as(story.script() + mended.out()).isZero();
     }

@@ -194,7 +194,7 @@ final class Upstream {
         } else if (count > 0 && retriesErrors) {
             apply("max_fails", fails);
             apply("fail_timeout", time);
-            fails.filter(each -> count > 1).ifPresent(each -> list(each, "only failures in a row count"));
+            fails.filter(each -> count > 1).ifPresent(each -> list(each, "only consecutive failures count"));
         } else if (count > 0) {
             // Outliers would eject for error answers, which this nginx passes on. Shallow checks overlook them too.
             // A server that recovers has, on average, half of its fail_timeout left.
@@ -206,7 +206,7 @@ final class Upstream {
             check.accept("timeout", Math.ceilDiv(nanos(timeout), 2_000_000) + "ms");
             check.accept("unhealthyThreshold", "1");
             check.accept("healthyThreshold", Long.toString(passes));
-            list("max_fails", fails, "simulated as a check each second, which error answers pass");
+            list("max_fails", fails, "simulated as a health check every second that ignores HTTP errors");
         }
     }
 
@@ -241,7 +241,7 @@ final class Upstream {
                         .count())));
         groups.values()
                 .forEach(group ->
-                        group.forEach(server -> list(name, Optional.of(server.block), "as most servers have it")));
+                        group.forEach(server -> list(name, Optional.of(server.block), "uses the value that most servers have")));
         return most.getFirst().find(name);
     }
 
@@ -303,7 +303,7 @@ final class Upstream {
             list("keepalive", Optional.of(route.pass()), instead);
         }
         if (route.isVariable()) {
-            list(route.pass(), "its variable is taken to choose this service");
+            list(route.pass(), "its variable is assumed to select this service");
         }
         // These entries also tell later advice which module's directives to write.
         if (route.isStream()) {

@@ -88,18 +88,17 @@ final class BudgetPermitsNothing implements LintRule {
                     workload,
                     path,
                     "its budget " + BudgetStatus.whyNoneExpected(limits)
-                            + ": no pod can be evicted, so draining its node never ends",
+                            + ", so no pod can be evicted and a node drain will hang",
                     empty ? "maxUnavailable: 1" : "minAvailable as a number of pods");
         } else {
             report.add(
                     workload,
                     path,
-                    "of " + CountText.of(expected, "replica")
+                    status.desiredHealthy() + " of " + CountText.of(expected, "replica")
                             + (budget.workloads().size() > 1
-                                    ? " in " + budget.workloads().size() + " workloads, "
-                                    : " ")
-                            + status.desiredHealthy()
-                            + " must be available: none can be evicted, so draining its node never ends",
+                                    ? " in " + budget.workloads().size() + " workloads"
+                                    : "")
+                            + " must stay available, so no pod can be evicted and a node drain will hang",
                     expected == 1 ? "two replicas and maxUnavailable: 1" : "maxUnavailable: 1");
         }
     }

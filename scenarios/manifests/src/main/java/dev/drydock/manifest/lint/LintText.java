@@ -75,7 +75,7 @@ public final class LintText {
                         .map(version -> "The API server of Kubernetes " + version + " checked "
                                 + CountText.of(files.objects().size() - names.size(), "object")
                                 + (names.isEmpty() ? "." : "; custom kinds need their definitions among the files."))
-                        .orElse("A real API server checks more: drydock lint --live asks one."));
+                        .orElse("To validate against a real API server, run drydock lint --live."));
     }
 
     private static List<Block> problems(List<LintProblem> problems, int width) {

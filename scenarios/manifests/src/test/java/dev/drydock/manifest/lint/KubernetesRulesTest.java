@@ -193,17 +193,17 @@ class KubernetesRulesTest {
                 new BudgetPermitsNothing(),
                 deployment("replicas: 2", "", "") + BUDGET.formatted("minAvailable: 2"),
                 21,
-                "none can be evicted");
+                "no pod can be evicted");
         lints.finds(
                 new BudgetPermitsNothing(),
                 deployment("replicas: 2", "", "") + BUDGET.formatted("minAvailable: 51%"),
                 21,
-                "2 must be available");
+                "2 of 2 replicas must stay available");
         lints.finds(
                 new BudgetPermitsNothing(),
                 deployment("replicas: 2", "", "") + BUDGET.formatted("maxUnavailable: 0"),
                 21,
-                "2 must be available");
+                "2 of 2 replicas must stay available");
         lints.passes(
                 new BudgetPermitsNothing(), deployment("replicas: 2", "", "") + BUDGET.formatted("minAvailable: 50%"));
         lints.passes(

@@ -102,7 +102,7 @@ final class CommandUse {
         if (!objection.isEmpty()) {
             throw new InputException(objection);
         }
-        String why = PossibleCommands.whyIdle(group, command, "; start it first");
+        String why = PossibleCommands.whyIdle(group, command, true);
         if (!why.isEmpty()) {
             throw MAY_BE_IDLE.contains(command.getFirst()) ? new IdleCommand(why) : new InputException(why);
         }

@@ -44,9 +44,9 @@ final class RegressionRun {
         }
         if (failedLine == 0 && !stage.tape().violations().isEmpty()) {
             Tape.Violation first = stage.tape().violations().getFirst();
-            String where = first.heading() + " at step " + (first.step() + 1);
-            fail(passage, where + ": " + first.how());
-            broken = Optional.of(new Regression.Broken(first.step() + 1, "Line " + failedLine + ": " + where));
+            String what = first.thrown() ? first.heading() : "the protocol breaks " + first.law();
+            fail(passage, what + ": " + first.how());
+            broken = Optional.of(new Regression.Broken(first.step() + 1, "Line " + failedLine + ": " + what));
         }
         return lines;
     }

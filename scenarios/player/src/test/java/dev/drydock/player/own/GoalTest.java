@@ -212,7 +212,7 @@ class GoalTest {
 
     @Test
     void aCommandThatDoesNothingIsAnErrorBesideAnExpectationAndOtherwiseAWarning() {
-        String problem = "line 10: $ deliver n1 n2: no message is under way from n1 to n2";
+        String problem = "line 10: $ deliver n1 n2: no message is in flight from n1 to n2";
         assertThatThrownBy(() -> open("$ deliver n1 n2\n$ expect n1 up")).hasMessage(problem);
         assertThat(open("$ deliver n1 n2").warnings())
                 .extracting(Throwable::getMessage)

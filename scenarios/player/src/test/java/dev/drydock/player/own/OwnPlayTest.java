@@ -186,7 +186,7 @@ class OwnPlayTest {
                 "crash n1 n2 | 'crash n1 n2' has too many words; the form is crash NODE",
                 "start n1 | n1 is up already",
                 "start | all nodes are up already",
-                "deliver | no message is under way",
+                "deliver | no message is in flight; fire a timer with 'next-timer'",
                 "sync n1 | n1 has no unfinished write",
                 "timeout n1 elction | there is no timer 'elction'; did you mean 'election'?",
                 "deliver-one n1 n2 | there is no such message in flight",

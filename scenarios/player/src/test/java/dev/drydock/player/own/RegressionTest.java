@@ -79,7 +79,7 @@ class RegressionTest {
     @Test
     void failsWithTheLawAndTheLineWhileTheBugIsThere() {
         Regression verdict = verdict(CORRECT, TWO_LEADERS);
-        assertThat(verdict.text()).startsWith("Failed. Line 11: Election Safety is broken at step 14: n3 was elected");
+        assertThat(verdict.text()).startsWith("Failed. Line 11: the protocol breaks Election Safety: n3 was elected");
         assertThat(verdict.line()).isEqualTo(11);
         assertThat(brokenStep(player(CORRECT, TWO_LEADERS)).get("broken").toString())
                 .startsWith("[Election Safety is broken: n3");
@@ -99,7 +99,7 @@ class RegressionTest {
         assertThat(early.skips())
                 .extracting(RegressionJudge.Skip::text)
                 .containsExactly(
-                        "Line 12, deliver-one n2 n3 2: no message is under way from n2 to n3.",
+                        "Line 12, deliver-one n2 n3 2: no message is in flight from n2 to n3.",
                         "Line 13, timeout n2 heartbeat: n2 has not set this timer.",
                         "Line 14, sync n1: n1 has no unfinished write.");
         assertThat(verdict(CORRECT, mended.replace("$ expect", impossible)).text())
@@ -160,7 +160,7 @@ class RegressionTest {
         Protocols throwing = faulty(start -> false, input -> input instanceof Input.Receive<?>, true);
         String script = "# regression: IllegalStateException\n" + ELECTION + "$ expect not broken\n";
         assertThat(verdict(throwing, script).text())
-                .startsWith("Failed. Line 5: IllegalStateException is thrown at step 6: oops.");
+                .startsWith("Failed. Line 5: IllegalStateException is thrown: oops.");
         Map<?, ?> step = brokenStep(player(throwing, script));
         assertThat((String) step.get("title")).startsWith("n2 receives RequestVote");
         assertThat(step.get("broken")).isEqualTo(List.of("IllegalStateException is thrown: oops"));
@@ -227,7 +227,7 @@ class RegressionTest {
         String script = "# regression: Progress\n" + ELECTION + "$ isolate n1\n$ crash n3\n$ drop\n$ expect progress\n";
         Protocols deaf = faulty(start -> false, input -> input instanceof Input.Request<?>, false);
         assertThat(verdict(deaf, script).text())
-                .startsWith("Failed. Line 11: Progress is broken at step")
+                .startsWith("Failed. Line 11: the protocol breaks Progress: ")
                 .contains("no new write is acknowledged");
         OwnPlay play = OwnPlay.open(CORRECT, script);
         assertThat(play.regression().orElseThrow().text()).startsWith("Passed. A new write is acknowledged");

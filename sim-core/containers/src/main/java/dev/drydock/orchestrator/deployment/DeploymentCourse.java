@@ -221,7 +221,7 @@ final class DeploymentCourse implements Course, MachineObserver {
             case ROLLBACK_STARTED -> "rolling back";
             case ROLLBACK_COMPLETED -> "rolled back";
             case ROLLBACK_PAUSED -> "rollback paused";
-            case DEADLINE_EXCEEDED -> "update beyond its deadline";
+            case DEADLINE_EXCEEDED -> "progress deadline exceeded";
         };
     }
 
@@ -241,7 +241,7 @@ final class DeploymentCourse implements Course, MachineObserver {
     public void crashed(int machine) {
         crashed.put(machine, simulation.now());
         if (upgraded.contains(machine)) {
-            record(Kind.REMARK, machines.spec(machine).name(), "is away for its upgrade");
+            record(Kind.REMARK, machines.spec(machine).name(), "is down for its upgrade");
         } else {
             record(Kind.CRASHED, machines.spec(machine).name(), "");
         }
@@ -263,7 +263,7 @@ final class DeploymentCourse implements Course, MachineObserver {
             record(Kind.PAUSED, machines.spec(machine).name(), "its network is cut");
         } else {
             bands.add(band("cut", machine, cut.remove(machine)));
-            record(Kind.RESUMED, machines.spec(machine).name(), "its network is there again");
+            record(Kind.RESUMED, machines.spec(machine).name(), "its network is restored");
         }
     }
 

@@ -175,7 +175,7 @@ final class MachineUpgrade extends Entity {
         if (since < 0) {
             return Optional.of(text.append(" was not started").toString());
         }
-        text.append(" at ").append(TimeText.seconds(since)).append(" was not finished at the end: ");
+        text.append(" at ").append(TimeText.seconds(since)).append(" did not finish during the trial: ");
         text.append(done == 0 ? "none" : Integer.toString(done)).append(done > 1 ? " are done" : " is done");
         steps.forEach((machine, step) -> {
             text.append(", ")

@@ -125,7 +125,7 @@ record WorkloadEnding(
             case ROLLBACK_COMPLETED -> "was rolled back";
             case ROLLBACK_STARTED -> "is being rolled back";
             case ROLLBACK_PAUSED -> "is stuck in its rollback";
-            case DEADLINE_EXCEEDED -> isMoving() ? "is beyond its deadline" : "is stuck";
+            case DEADLINE_EXCEEDED -> isMoving() ? "has missed its deadline" : "is stuck";
             case NONE, UPDATING, COMPLETED, PAUSED -> "is stuck";
         };
         boolean back = status == RolloutStatus.ROLLBACK_COMPLETED || status == RolloutStatus.ROLLBACK_STARTED;

@@ -63,7 +63,7 @@ public record CauseText(Places places) {
                                 .map(error -> " (" + shown(error) + ")")
                                 .orElse("") + ".";
             case Cause.FutureRead future ->
-                did(future.observer()) + " before " + name(future.write()) + ", the first of this value, began.";
+                did(future.observer()) + " before " + name(future.write()) + ", the first write of this value, began.";
             case Cause.NeverWritten never -> neverWritten(never);
             case Cause.Impossible impossible ->
                 did(impossible.observer()) + ", but the value could only be " + either(impossible.possible()) + " then"
@@ -76,7 +76,7 @@ public record CauseText(Places places) {
                         + ", another operation needed it unchanged afterwards.";
             case Cause.FailedThoughEqual failed ->
                 name(failed.failed()) + " failed, although the value was "
-                        + shown(((Action.Cas) failed.failed().action()).expected()) + " all the time"
+                        + shown(((Action.Cas) failed.failed().action()).expected()) + " the whole time"
                         + failed.source()
                                 .map(source -> " after " + name(source))
                                 .orElse("") + ".";
@@ -87,7 +87,7 @@ public record CauseText(Places places) {
     /** Describes the change that would explain the history, in one sentence. */
     public String sentence(Remedy remedy) {
         Operation operation = remedy.operation();
-        String order = remedy.complete() ? "there would be an order." : "there would be an order up to there.";
+        String order = "the history would be linearizable" + (remedy.complete() ? "." : " up to that point.");
         return switch (remedy.kind()) {
             case UNKNOWN_OUTCOME ->
                 operation.outcome() == Outcome.FAIL
@@ -135,7 +135,7 @@ public record CauseText(Places places) {
         String similar = never.similar().map(this::name).orElse("the value before the first write");
         return switch (never.likeness()) {
             case NONE -> seen + "nothing had written " + seen(never.observer()) + ".";
-            case TYPE -> seen + "that was never written; " + similar + " has another type.";
+            case TYPE -> seen + "that was never written; " + similar + " has a different type.";
             case SHAPE -> seen + "no write has this shape; one is " + similar + ".";
         };
     }

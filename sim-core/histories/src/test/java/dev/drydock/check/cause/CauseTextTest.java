@@ -27,7 +27,7 @@ class CauseTextTest {
         assertThat(explain(write(0, 1, 2, "2"), write(1, 3, 4, "1"), read(2, 5, 6, "2")))
                 .isEqualTo(
                         "Stale read: process 2 read 2, but write 1 (process 1) had replaced it before the read began."
-                                + " If write 1 had been :info, there would be an order.");
+                                + " If write 1 had been :info, the history would be linearizable.");
     }
 
     @Test
@@ -63,14 +63,15 @@ class CauseTextTest {
         assertThat(explain(write(0, 1, 2, "3"), read(1, 3, 4, "nil")))
                 .isEqualTo(
                         "Missed write: process 1 read nil, but write 3 (process 0) had completed before the read began."
-                                + " If write 3 had been :info, there would be an order.");
+                                + " If write 3 had been :info, the history would be linearizable.");
     }
 
     @Test
     void lostUpdate() {
         assertThat(explain(write(0, 1, 2, "1"), cas(1, 3, 8, "1", "2"), cas(2, 4, 9, "1", "3")))
                 .isEqualTo("Lost update: process 1 swapped 1 for 2 and process 2 swapped 1 for 3, but only write 1"
-                        + " (process 0) can explain both. If cas 1 -> 2 had been :info, there would be an order.");
+                        + " (process 0) can explain both. If cas 1 -> 2 had been :info,"
+                        + " the history would be linearizable.");
     }
 
     @Test
@@ -103,7 +104,8 @@ class CauseTextTest {
         Operation timedOut = operation(0, new Action.Write("x", "638"), 1, 2, Outcome.FAIL);
         assertThat(explain(timedOut, read(1, 3, 4, "638")))
                 .isEqualTo("Aborted read: process 1 read 638, but write 638 (process 0) is recorded as :fail. If it may"
-                        + " have taken effect, as after a timeout, record it as :info; then there would be an order.");
+                        + " have taken effect, as after a timeout, record it as :info;"
+                        + " then the history would be linearizable.");
         Operation again = operation(0, new Action.Write("x", "1"), 5, 6, Outcome.FAIL);
         assertThat(explain(write(0, 1, 2, "1"), write(0, 3, 4, "2"), again, read(1, 7, 8, "1")))
                 .as("a value that had been there before")
@@ -113,8 +115,8 @@ class CauseTextTest {
     @Test
     void readBeforeTheWrite() {
         assertThat(explain(write(0, 1, 2, "1"), read(1, 3, 4, "5"), write(0, 5, 6, "5")))
-                .startsWith("Read before write: process 1 read 5 before write 5 (process 0), the first of this value,"
-                        + " began. Without that read, there would be an order.");
+                .startsWith("Read before write: process 1 read 5 before write 5 (process 0), the first write of this value,"
+                        + " began. Without that read, the history would be linearizable.");
     }
 
     @Test
@@ -124,7 +126,7 @@ class CauseTextTest {
                         + " before the first write, set it with --initial.");
         assertThat(explain(write(0, 1, 2, "42"), read(1, 3, 4, "42.0")))
                 .startsWith("Value never written: process 1 read 42.0, but that was never written; write 42 (process 0)"
-                        + " has another type.");
+                        + " has a different type.");
         assertThat(explain(write(0, 1, 2, "\"v-1\""), read(1, 3, 4, "{:value \"v-1\" :version 3}")))
                 .startsWith("Value never written: process 1 read {:value \"v-1\" :version 3}, but no write has this"
                         + " shape; one is write \"v-1\" (process 0).");
@@ -169,9 +171,9 @@ class CauseTextTest {
     void failedSwapOfTheValueThatWasThere() {
         Operation failed = operation(1, new Action.Cas("x", "3", "1"), 3, 4, Outcome.FAIL);
         assertThat(explain(OPTIONS.withFailedCas(FailedCas.OBSERVED), write(0, 1, 2, "3"), failed))
-                .isEqualTo("Unexplained failure: cas 3 -> 1 (process 1) failed, although the value was 3 all the time"
+                .isEqualTo("Unexplained failure: cas 3 -> 1 (process 1) failed, although the value was 3 the whole time"
                         + " after write 3 (process 0). If a failed cas says nothing about the value (--failed-cas"
-                        + " ignored), there would be an order.");
+                        + " ignored), the history would be linearizable.");
     }
 
     @Test

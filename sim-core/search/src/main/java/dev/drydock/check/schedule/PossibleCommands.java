@@ -47,7 +47,7 @@ public final class PossibleCommands {
     /** Returns why a command would do nothing, or lacks its message or timer; empty if it is possible. */
     static String whyImpossible(Group<?, ?> group, List<String> command) {
         String objection = Channels.objection(group, command);
-        String why = objection.isEmpty() ? whyIdle(group, command, "") : objection;
+        String why = objection.isEmpty() ? whyIdle(group, command, false) : objection;
         if (!why.isEmpty() || command.size() < 3) {
             return why;
         }
@@ -62,9 +62,9 @@ public final class PossibleCommands {
     /**
      * Returns why a command would do nothing; empty if it would do something.
      *
-     * @param advice follows the reason if the command needs a node that is down
+     * @param advises whether to add what a person can do instead
      */
-    public static String whyIdle(Group<?, ?> group, List<String> command, String advice) {
+    public static String whyIdle(Group<?, ?> group, List<String> command, boolean advises) {
         String name = command.size() < 2 ? "" : command.get(1);
         int node = node(name) == 0 ? 0 : requireNode(group.size(), name);
         boolean up = node > 0 && group.isUp(node);
@@ -73,11 +73,14 @@ public final class PossibleCommands {
             case "start" ->
                 up ? name + " is up already" : node == 0 && all(group, true) ? "all nodes are up already" : "";
             case "timeout", "write", "read", "cas", "again", "administer" ->
-                node > 0 && !up ? name + " is down" + advice : "";
+                node > 0 && !up ? name + " is down" + (advises ? "; start it first" : "") : "";
             case "sync" -> node > 0 && !group.node(node).awaitsSync() ? name + " has no unfinished write" : "";
             case "deliver", "drop" ->
                 switch (command.size()) {
-                    case 1 -> group.waiting() == 0 ? "no message is under way" : "";
+                    case 1 ->
+                        group.waiting() == 0
+                                ? "no message is in flight" + (advises ? "; fire a timer with 'next-timer'" : "")
+                                : "";
                     case 3 -> whyMissing(group, command);
                     default -> throw new InputException("'" + command.getFirst() + "' must name two nodes, or none");
                 };
@@ -95,7 +98,7 @@ public final class PossibleCommands {
             return "";
         }
         return (group.place(from, to, 1).isPresent() ? "fewer than " + which + " messages are" : "no message is")
-                + " under way from " + command.get(1) + " to " + command.get(2);
+                + " in flight from " + command.get(1) + " to " + command.get(2);
     }
 
     /** True if all nodes are up, or all are down. */

@@ -44,7 +44,7 @@ class RegressionReportTest {
         assertThat(both.status()).isEqualTo(Exit.FAILED);
         assertThat(both.out())
                 .startsWith("Failed. 2 regression scripts: 1 passed, 1 failed.")
-                .contains("Line 11: Election Safety is broken", "drydock play " + bug);
+                .contains("Line 11: the protocol breaks Election Safety", "drydock play " + bug);
         assertThat(drydock("play", folder, "--check", "--json").out()).contains("\"line\" : 11", "\"passed\" : false");
     }
 
