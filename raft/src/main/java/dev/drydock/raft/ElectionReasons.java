@@ -38,7 +38,7 @@ final class ElectionReasons {
     static String asksFirst(RaftState state) {
         return "asks whether it could win an election in term " + (state.currentTerm() + 1) + ": "
                 + (state.role() instanceof Follower
-                        ? "it has heard no leader for an election timeout"
+                        ? "it has not heard from a leader for an election timeout"
                         : "there is still no leader after another election timeout")
                 + " (Raft dissertation §9.6)";
     }
@@ -54,7 +54,7 @@ final class ElectionReasons {
             case Candidate candidate ->
                 "starts" + election + ": nobody has won term " + state.currentTerm()
                         + " within its election timeout (Raft §5.2)";
-            default -> "starts" + election + ": it has heard no leader for an election timeout (Raft §5.2)";
+            default -> "starts" + election + ": it has not heard from a leader for an election timeout (Raft §5.2)";
         };
     }
 

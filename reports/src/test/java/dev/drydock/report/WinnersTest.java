@@ -199,7 +199,7 @@ class WinnersTest {
         variant("b", 31, 10, 20);
 
         assertThat(text(sweep.run()))
-                .containsPattern("too few trials to rank the variants by .* \\(try --trials \\d+ to separate `a` from `b`\\)");
+                .containsPattern("too few trials to rank the variants by .* \\(try --trials \\d+ to distinguish `a` from `b`\\)");
     }
 
     @Test

@@ -134,7 +134,7 @@ final class MultiPaxosReasons {
 
     static String campaigns(MultiPaxosState state, Ballot takesOver) {
         return (takesOver.equals(Ballot.NONE)
-                        ? "has heard no leader for too long"
+                        ? "has not heard from a leader for too long"
                         : "was asked by n" + takesOver.proposer() + " to take over")
                 + ", and asks for promises of ballot " + state.promisedBallot() + " for slot " + (state.decided() + 1)
                 + " and all later ones at once" + PAPER + "2.2, phase 1a; §3)";

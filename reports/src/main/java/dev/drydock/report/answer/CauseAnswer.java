@@ -116,15 +116,11 @@ record CauseAnswer(
 
     private String relief(Blame blame, Blame.Relief other) {
         CauseSummary cause = blame.cause();
-        String what = switch (cause.fate()) {
-            case FAILED -> "these failures";
-            case UNANSWERED -> "these losses";
-            case REPEATED -> cause.of().noun().equals("message") ? "these redeliveries" : "these resends";
-            case HAPPENED -> "the number of " + cause.cause().title();
-        };
-        return against(blame.variant(), other.variant()) + what + " dropped from " + amount(cause.amount(), cause)
-                + (cause.share() > 0 ? " of " + cause.of().noun() + "s" : " per trial") + " to "
-                + amount(other.amount(), cause);
+        String what = cause.fate() == Fate.HAPPENED
+                ? cause.cause().title()
+                : cause.of().noun() + "s " + (cause.fate().isLoss() ? "lost" : CauseWords.fate(cause)) + " this way";
+        return against(blame.variant(), other.variant()) + (cause.share() > 0 ? "the share of " : "the number of ") + what
+                + " dropped from " + amount(cause.amount(), cause) + " to " + amount(other.amount(), cause) + (cause.share() > 0 ? "" : " per trial");
     }
 
     private String what(Blame blame) {
@@ -175,18 +171,16 @@ record CauseAnswer(
     }
 
     private static String amount(double amount, CauseSummary like) {
-        return amount == 0 ? "0" : Quantities.format(amount, CauseWords.unit(like));
+        return Quantities.format(amount, CauseWords.unit(like));
     }
 
     private Stream<String> clauses(Delay delay) {
         Cause cause = delay.part().cause();
         String share = delay.share() > 0.5 ? "most" : Math.round(100 * delay.share()) + " %";
         Optional<Delay.Relief> winner = delay.relief().filter(other -> leads(other.variant()));
-        String spent = after.isPresent()
-                ? (followsItsVariants() || delay.share() <= 0.5 ? share + " of it was spent " : "that time was mostly spent ")
-                : delay.time().ofOutage()
-                        ? (winner.isPresent() ? Quantities.time(delay.nanos()) : share) + " of the "
-                                + delay.outage().measure().phrase() + " was spent "
+        String spent = followsItsVariants() ? share + " of it was spent "
+: delay.time().ofOutage()
+                        ? (winner.isPresent() ? Quantities.time(delay.nanos()) : share) + " of the " + (after.isPresent() ? "outage" : delay.outage().measure().phrase()) + " was spent "
                         : who(delay) + " spent "
                                 + (winner.isPresent() ? Quantities.time(delay.nanos()) : share + " of their time")
                                 + " ";
@@ -203,7 +197,7 @@ record CauseAnswer(
                         + winner.map(other -> cut(other.variant(), "that", time(other.nanos())))
                                 .orElse("")),
                 delay.relief().filter(any -> winner.isEmpty()).stream()
-                        .map(other -> against(delay.variant(), other.variant()) + "that time dropped from "
+                        .map(other -> against(delay.variant(), other.variant()) + "this delay dropped from "
                                 + Quantities.time(delay.nanos()) + " to " + time(other.nanos())));
     }
 
@@ -217,7 +211,7 @@ record CauseAnswer(
     }
 
     private static String time(double nanos) {
-        return nanos == 0 ? "0" : Quantities.time(nanos);
+        return nanos == 0 ? "zero" : Quantities.time(nanos);
     }
 
     private Stream<String> outageParts(Delay delay) {
@@ -245,6 +239,6 @@ record CauseAnswer(
 
     /** Begins a clause about another variant with the settings in which it differs. */
     private String against(VariantRecord from, VariantRecord to) {
-        return "with " + new SettingWords(run).of(to, Variants.changed(from, to)) + " instead, ";
+        return "with " + new SettingWords(run).of(to, Variants.changed(from, to)) + ", ";
     }
 }

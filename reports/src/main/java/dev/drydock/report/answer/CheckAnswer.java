@@ -61,7 +61,7 @@ final class CheckAnswer {
                     .toList();
             if (!failed.isEmpty()) {
                 others.add("the " + Words.code(check) + " check failed" + with.apply(failed)
-                        + ", which the scenario allows");
+                        + " (the scenario permits this)");
             } else if (!open.isEmpty()) {
                 others.add("the " + Words.code(check) + " check was inconclusive" + with.apply(open));
             } else {

@@ -251,17 +251,13 @@ record FindingWords(Question question, Selection chosen) {
             return "";
         }
 
-        SettingWords words = new SettingWords(run);
-        if (!continues(finding)) {
-            return words.with(finding.variants());
-        } else if (told().get(told().indexOf(finding) - 1).kind() != Finding.Kind.VALUE) {
+        if (continues(finding)) {
             Finding before = told().get(told().indexOf(finding) - 1);
-            return before.kind() == Finding.Kind.CAUSE && cause(before).isOnlyCase()
-                    ? words.with(finding.variants())
-                    : "in that case, ";
+            if (before.kind() == Finding.Kind.BOTTLENECK || (before.kind() == Finding.Kind.CAUSE && !cause(before).isOnlyCase())) {
+                return "in that case, ";
+            }
         }
-        // A result lists several cases. A name is clearest, if it is short.
-        return words.isShort(finding.variants()) ? words.with(finding.variants()) : "in the latter case, ";
+        return new SettingWords(run).with(finding.variants());
     }
 
     private List<String> said(Finding finding, String clause) {

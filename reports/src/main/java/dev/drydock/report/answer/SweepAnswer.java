@@ -1,6 +1,5 @@
 package dev.drydock.report.answer;
 
-import dev.drydock.protocol.text.CountText;
 import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
@@ -162,7 +161,7 @@ final class SweepAnswer {
             return was + ListText.of(stated(List.of(results.getFirst(), titled.getFirst(), results.getLast())), "and");
         }
         return MeasureWords.subject(run, measure) + " ranged from "
-                + String.join(" to ", stated(List.of(results.getFirst(), results.getLast())));
+                + String.join(measure.better() == Measure.Better.HIGHER ? " down to " : " to ", stated(List.of(results.getFirst(), results.getLast())));
     }
 
     private boolean isFractional(List<Result> results) {
@@ -196,7 +195,7 @@ final class SweepAnswer {
         }
         words.sufficient(always).ifPresent(settings -> details.add(event + " in every trial with " + settings));
         return event + " in " + always.size() + " of " + all + " variants"
-                + (sometimes.isEmpty() ? "" : ", and only sometimes in " + CountText.of(sometimes.size(), "other"));
+                + (sometimes.isEmpty() ? "" : ", with mixed results in " + sometimes.size() + " more");
     }
 
     private String among(List<VariantRecord> some) {

@@ -61,7 +61,7 @@ public record HotMachineWords(HotMachine found, boolean stated) {
                         "leaders kept moving, and the busiest machine " + did(found.heat()) + average(found.heat());
                     case MANY_LEADERS ->
                         found.leadersStayedAway()
-                                ? "leaders did not move back: " + name() + " " + did(Quantity.LEADERS)
+                                ? "leaders never moved back: " + name() + " " + did(Quantity.LEADERS)
                                         + average(Quantity.LEADERS)
                                         + (!stated && found.isSaturated() ? ", and was saturated" : "")
                                 : because(Quantity.LEADERS);

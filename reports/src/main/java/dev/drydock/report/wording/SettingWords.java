@@ -188,7 +188,15 @@ public final class SettingWords {
         }
         boolean keyed = withKey
                 && (Words.needsKey(name) || !VariantNames.named(run, key, "").isEmpty());
-        return Words.setting(keyed ? VariantNames.shortKey(run, key) : "", name);
+        return Words.setting(keyed ? shortKey(key) : "", name);
+    }
+
+    /** A preposition, such as a fault's {@code for}, says nothing without the key above it. */
+    private String shortKey(String key) {
+        String last = VariantNames.shortKey(run, key);
+        return last.matches("for|at|from|to|after|every|over")
+                ? key.substring(key.lastIndexOf('.', key.lastIndexOf('.') - 1) + 1)
+                : last;
     }
 
     private String whole(String key, String value) {

@@ -105,7 +105,7 @@ class IncidentsTest {
                 .anyMatch(sentence -> sentence.matches(
                         Pattern.quote("With "
                                         + new SettingWords(run)
-                                                .of(List.of(run.variants().getLast()))) + " instead, .* dropped from .*"));
+                                                .of(List.of(run.variants().getLast()))) + ", .* dropped from .*"));
         assertThat(run.variants().stream()
                         .flatMap(variant -> variant.trials().stream())
                         .mapToLong(TrialRecord::events)

@@ -59,7 +59,7 @@ class ContainerAnswersTest {
                         services: { db: { work: 480ms, servers: { cores: 9 }, balancer: { policy: random } } }
                         queues: { jobs: { %s, publish: { constant: 15/s }, consumers: { containers: web, work: 20ms, calls: [ { service: db } ] } } }
                         """.formatted(broker)))
-                .containsPattern("the autoscaler saw CPU use of [78] %")
+                .containsPattern("the autoscaler watched CPU use, which stayed at [78] %")
                 .contains("autoscale." + key);
     }
 

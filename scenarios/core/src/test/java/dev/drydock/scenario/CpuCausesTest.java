@@ -117,7 +117,7 @@ class CpuCausesTest {
                 .singleElement()
                 .satisfies(part -> {
                     assertThat(part.cause().name() + " " + part.cause().key()).isEqualTo("throttled cpuLimit");
-                    assertThat(part.cause().reason()).contains("80 ms per 100 ms period (cpuLimit: 0.8)");
+                    assertThat(part.cause().reason()).contains("80 ms of CPU every 100 ms (cpuLimit: 0.8)");
                 });
     }
 }

@@ -82,7 +82,7 @@ class NodesInContainersTest {
         assertThat(median(trial, "processor")).isCloseTo(50e6, within(1e3));
         assertThat(median(trial, "throttled")).isCloseTo(trial.measures().get("all.mean") - 50e6, within(2e5));
         assertThat(trial.times().getFirst().largest().cause().reason())
-                .isEqualTo("in throttled nodes: etcd gets 20 ms per 100 ms period (cpuLimit: 0.2)");
+                .isEqualTo("in throttled nodes: etcd gets 20 ms of CPU every 100 ms (cpuLimit: 0.2)");
     }
 
     @Test

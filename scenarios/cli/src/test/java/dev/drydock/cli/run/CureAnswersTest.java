@@ -32,7 +32,7 @@ class CureAnswersTest {
                 """);
 
         assertThat(run.cause().key()).isEqualTo("balancer.policy");
-        assertThat(run.why()).containsPattern("With `jsq` instead, that time dropped from");
+        assertThat(run.why()).containsPattern("With `jsq`, this delay dropped from");
     }
 
     /** The crash and the return each cause one rebalance. */

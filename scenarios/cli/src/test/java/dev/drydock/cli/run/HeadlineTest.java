@@ -257,7 +257,7 @@ class HeadlineTest {
                 .startsWith("The p99 write latency was 20.0 ms with `latency: 5ms` and 200 ms with `latency: 50ms`.");
         assertThat(run.cause().key()).isEqualTo("network.latency");
         assertThat(run.why())
-                .contains("`maxPending` made no difference to the p99 write latency.", "With `latency: 5ms` instead, ", "to 10.0 ms.");
+                .contains("`maxPending` made no difference to the p99 write latency.", "With `latency: 5ms`, this delay dropped ", "to 10.0 ms.");
     }
 
     @Test
@@ -524,7 +524,7 @@ class HeadlineTest {
 
         assertThat(run.cause().variants()).containsExactly(run.run().variants().getLast());
         assertThat(run.answer() + Answer.to(run.run(), Optional.empty()).notices())
-                .containsOnlyOnce("timeout: 2s").containsOnlyOnce("timeout: 4s").contains("With `timeout: 4s`, that time was mostly spent waiting for clients to try another node");
+                .containsOnlyOnce("timeout: 2s").containsOnlyOnce("timeout: 4s").contains("With `timeout: 4s`, most of the outage was spent waiting for clients to try another node");
         assertThat(run.cause().key()).isEqualTo("workload.timeout");
     }
 

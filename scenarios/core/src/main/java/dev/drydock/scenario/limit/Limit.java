@@ -78,7 +78,7 @@ public enum Limit {
     @ShownIf("before `version: 4.3`, a quorum queue redelivers messages that have reached `consumer_timeout`")
     CONSUMER_TIMEOUT_ONCE_A_MINUTE(
             QUEUES,
-            "`consumer_timeout` is checked once a minute, as in RabbitMQ 4.2. With `version: 4.3`, quorum queues enforce it exactly.",
+            "As in RabbitMQ 4.2, the consumer timeout can fire up to a minute late. Set `version: 4.3` for exact timeouts in quorum queues.",
             RabbitMqConditions::timesOutInQuorumQueue),
 
     @ShownIf("before `version: 4.3`, any queue redelivers messages that have reached `consumer_timeout`")
@@ -140,7 +140,7 @@ public enum Limit {
     @ShownIf("the answer is about dead servers or losses, and both a server and Consul's leader fail")
     CONSUL_AVOIDS_DEAD_NODES(
             DISCOVERY,
-            "Simulated Consul agents never report to a dead leader. Real ones can, which keeps a dead server listed for seconds longer.",
+            "Unlike simulated ones, real Consul agents may contact a dead leader, which delays deregistration by a few seconds.",
             DiscoveryConditions::losesConsulsLeader),
 
     @ShownIf(

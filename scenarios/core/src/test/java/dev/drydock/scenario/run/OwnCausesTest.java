@@ -163,7 +163,7 @@ class OwnCausesTest {
         assertThat(told(run("sweep={gate.locked: [0, 47, 40]}")))
                 .contains(
                         "at `47`. With `locked: 47`, visitors failed because =the gate was locked.",
-                        "With `locked: 0` instead, these failures dropped from 4.70 % of visitors to 0.");
+                        "With `locked: 0`, the share of visitors lost this way dropped from 4.70 % to 0 %.");
     }
 
     @Test
@@ -201,7 +201,7 @@ class OwnCausesTest {
         assertThat(told(faults("frozen: [ { at: 5s, pause: s2 } ]")))
                 .contains("frozen server")
                 .doesNotContain(" dropped from ");
-        assertThat(told(faults("none: []"))).contains("With `faults: none` instead,");
+        assertThat(told(faults("none: []"))).containsPattern("With `faults: none`, [^.]* dropped from ");
     }
 
     @Test
@@ -228,7 +228,7 @@ class OwnCausesTest {
                 .run();
 
         assertThat(told(another)).doesNotContain(" dropped from ");
-        assertThat(told(shorter)).contains("With `servers: other` instead,");
+        assertThat(told(shorter)).containsPattern("With `servers: other`, [^.]* dropped from ");
     }
 
     @Test
@@ -306,7 +306,7 @@ class OwnCausesTest {
                 sweep={services.api.servers.count: [3, 30]}
                 measure.confidence=""";
 
-        assertThat(told(run(crowded + "80%"))).contains("With `count: 30` instead,");
+        assertThat(told(run(crowded + "80%"))).containsPattern("With `count: 30`, [^.]* dropped from ");
         assertThat(told(run(crowded + "99.9%"))).contains("because").doesNotContain(" dropped from ");
     }
 

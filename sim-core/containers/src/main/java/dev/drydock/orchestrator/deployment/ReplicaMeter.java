@@ -209,13 +209,13 @@ final class ReplicaMeter implements RouteListener, MachineObserver {
                                 "Smallest share of the wanted replicas that served, once all had served (throughout if they never did); a replica"
                                         + " serves if its orchestrator routes to it and it can answer, whether or not a registry lists it or clients are connected to it.")
                         .preferring(Better.HIGHER)
-                        .phrased("lowest share of serving replicas"),
+                        .phrased("minimum replica availability"),
                 Measure.share(
                                 Measures.SERVING_MEAN,
                                 "Serving, mean",
                                 "Mean share of the wanted replicas that served, in the same time as serving.min; 100 % while none is wanted.")
                         .preferring(Better.HIGHER)
-                        .phrased("mean share of serving replicas"),
+                        .phrased("mean replica availability"),
                 Measure.period(
                                 Measures.DEGRADED,
                                 "Degraded, total",
@@ -225,7 +225,7 @@ final class ReplicaMeter implements RouteListener, MachineObserver {
                                 Measures.DEGRADED_LONGEST,
                                 "Degraded, longest",
                                 "Longest period with fewer replicas serving than wanted, in the same time as serving.min.")
-                        .phrased("longest replica shortage"),
+                        .phrased("longest degraded period"),
                 Measure.count(
                                 Measures.REPLICAS,
                                 "Replicas",

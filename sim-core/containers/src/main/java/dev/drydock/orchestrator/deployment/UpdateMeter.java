@@ -64,7 +64,7 @@ final class UpdateMeter {
                                 "Longest update",
                                 "Time from the request for an update, or its resumption, until it ended, successfully or not;"
                                         + " the longest, including the warm-up.")
-                        .phrased("longest update time")
+                        .phrased("longest rollout")
                         .stated("an update took %s")
                         .with(traits -> traits.ifUnended("the longest update took %s or more, and one did not end")),
                 Measure.count(

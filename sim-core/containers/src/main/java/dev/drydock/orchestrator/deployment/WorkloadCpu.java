@@ -159,7 +159,7 @@ final class WorkloadCpu {
                                 "Mean number of cores that a running replica used, with all its containers; 0.25 is 250m.")
                         .preferring(Better.NEITHER)
                         .tolerating(0.15)
-                        .phrased("number of cores in use per replica"),
+                        .phrased("per-replica core usage"),
                 Measure.share(
                                 Measures.THROTTLED,
                                 "Throttled periods",

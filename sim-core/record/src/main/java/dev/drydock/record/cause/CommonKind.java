@@ -21,11 +21,11 @@ public enum CommonKind implements CauseKind {
     NEARLY_FULL("`{service}`, which is {share} busy", "{key} of {service}"),
 
     // Why containers lack processor time.
-    QUOTA("`{workload}` gets {quota} per {period} period", "cpuLimit: {limit}", CauseTrait.NEEDS_REPLICAS),
+    QUOTA("`{workload}` gets {quota} of CPU every {period}", "cpuLimit: {limit}", CauseTrait.NEEDS_REPLICAS),
     IDLE_USE("`{workload}` has an `idleCpu` of {idle}", "cpuLimit: {limit}", CauseTrait.NEEDS_REPLICAS),
     SHARED("containers shared {cores:core} on {machines:machine}", "machines.cpu"),
     COMPETING("{threads} threads shared {cores:core} on {machines:machine}", "machines.cpu"),
-    PACKED("`{workload}` ran on {used} of {all} machines", "machines.cpu"),
+    PACKED("`{workload}` used {used} of {all} machines", "machines.cpu"),
     NEIGHBOUR("`{neighbour}`{others} took {used} of {cores:core} on {machines:machine}", ""),
     AND_OTHERS(" and others", ""),
     OUTWEIGHED(", with a weight of {other} against {own}", "{workload}.cpuShares"),

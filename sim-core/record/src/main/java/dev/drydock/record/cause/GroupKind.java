@@ -13,7 +13,7 @@ public enum GroupKind implements CauseKind {
     NO_CONNECTED_MAJORITY(
             "no-connected-majority",
             "operations without a connected majority|no connected majority",
-            "a partition left no connected majority|in a partition without a majority",
+            "a partition prevented a quorum|in a partition without a majority",
             "faults"),
     NO_QUORUM(
             "no-quorum",

@@ -100,11 +100,11 @@ public enum MessageKind implements CauseKind {
     ONE_EACH(", and the partition count limited scaling", ""),
     REFUSED_SETTING("the broker lets no consumer join: its {bound} is {limit}", "{key}: {time}"),
     LONG_BACK_OFF(
-            "consumers backed off beyond the {interval} `maxPollInterval`, so retries started over", "backOff: {time}"),
+            "consumers backed off longer than the {interval} `maxPollInterval`, so retries started over", "backOff: {time}"),
     LONG_BATCH("a batch of {messages} took longer than the {interval} `maxPollInterval`", "maxPollRecords"),
     LONG_HANDLER("polls took too long, so consumers kept rejoining", "maxPollInterval: {interval}"),
     POLLS_HELD("polls exceeded `maxPollInterval`, waiting for {callee}", ""),
-    UNEVEN("one consumer had {most} of {all} partitions", "assignor: {name}"),
+    UNEVEN("one consumer had {most} of the {all} partitions", "assignor: {name}"),
     NO_PARTITION("{idle} of {all} consumers had no partition", ""),
     BLOCKS("a poison message blocked its partition forever", "maxAttempts: not set"),
     RETRIES_BLOCK(", and retries blocked the partition", ""),

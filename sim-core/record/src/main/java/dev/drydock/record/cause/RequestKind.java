@@ -9,7 +9,7 @@ public enum RequestKind implements CauseKind {
     CRASHED("crashed-server", "requests to crashed servers", "they went to {servers:crashed server}", ""),
     SINKHOLE("failing-server", "requests to failing servers", "they went to {servers:failing server}", ""),
     ERRORS("erring-server", "requests to partly failing servers", "they went to {servers:partly failing server}", ""),
-    BLACK_HOLE("silent-server", "requests to silent servers", "they went to {servers:silent server}", ""),
+    BLACK_HOLE("silent-server", "requests to silent servers", "they went to {servers:unresponsive server}", ""),
     LEAK("leaking-server", "requests to leaking servers", "they went to {servers:server}, which dropped responses", ""),
     DROPPED(
             "dropped",
@@ -111,7 +111,7 @@ public enum RequestKind implements CauseKind {
     SLOWEST_LEG(
             "{service}-slowest-leg",
             "slowest leg of {service}|on the slowest leg of {service}",
-            "waiting for the slowest `{service}` server, as each request needs {answers:response}",
+            "waiting on `{service}` for the slowest of {answers:response}",
             "fanOut"),
     QUEUE("{service}-queue", "queue of {service}|in the queue of {service}", "in the queue for `{service}`", ""),
     SHARING(
@@ -212,7 +212,7 @@ public enum RequestKind implements CauseKind {
     PAUSING(
             "{service}-pausing",
             "pausing servers of {service}|at pausing servers of {service}",
-            "waiting out pauses on {servers:server} in `{service}`",
+            "in pauses on {servers:server} in `{service}`",
             "servers.pauses"),
     SLOWED(
             "{service}-slowed",
@@ -271,12 +271,12 @@ public enum RequestKind implements CauseKind {
     BUSIEST(", whose busiest server was {share} busy", "{key}"),
     KEPT_OUT(", while {server:server}, up since {time}, was still kept out by `{key}`", "{key}"),
     MOSTLY_IDLE(", although it was only {share} busy", "{limit}"),
-    UNEVEN(", where one server was {most} busy and the average was {mean}", "{key}"),
-    BESIDE_IDLE(", often while a server sat idle", "{key}"),
+    UNEVEN(", where one server was {most} busy, versus an average of {mean}", "{key}"),
+    BESIDE_IDLE(", often despite idle servers", "{key}"),
     UNUSED(", while {unused} of its {all} servers got no request", "balancer.policy"),
     SUBSETS(", where subsets reach only {reached} of {all} servers", "size"),
-    UNCONNECTED(", while {servers:working server} had no connection", "connections.maxAge"),
-    NOT_LOOKED_UP(", while clients had not yet discovered {servers:server}", "{key}"),
+    UNCONNECTED(", while {servers:working server} had no clients", "connections.maxAge"),
+    NOT_LOOKED_UP(", with {servers:server} still unknown to clients", "{key}"),
     ABANDONED(", while {servers:server} stayed IDLE after a lost connection", "balancer.policy"),
     RESET(" after `kubectl apply` reset the replicas from {from} to {to}", "spec.replicas"),
     RETRIED(", which was clogged with retries", "caller.retries"),

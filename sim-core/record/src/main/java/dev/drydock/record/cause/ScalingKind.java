@@ -6,11 +6,11 @@ import java.util.List;
 @SuppressWarnings("ImmutableEnumChecker") // The list in a row cannot be modified.
 public enum ScalingKind implements CauseKind {
     // Replicas that were added or removed.
-    HIGH("high-{metric}", "replicas added due to {metric}", "{metric} was above its target", ""),
-    LOW("low-{metric}", "replicas removed due to {metric}", "{metric} was below its target", ""),
+    HIGH("high-{metric}", "replicas added due to {metric}", "the autoscaler scaled up because {metric} was above its target", ""),
+    LOW("low-{metric}", "replicas removed due to {metric}", "the autoscaler scaled down because {metric} was below its target", ""),
     POISONED_LAG(
             "lag-behind-poison",
-            "replicas added due to stuck lag",
+            "replicas added due to stuck messages",
             "the autoscaler added replicas for messages stuck behind a poison message",
             "autoscale.excludePersistentLag: false"),
     UNCOMMITTED_LAG(
@@ -20,7 +20,7 @@ public enum ScalingKind implements CauseKind {
             "autoCommitInterval"),
     WARM_UP(
             "warm-up",
-            "replicas added due to warming pods",
+            "replicas added due to pod warm-up",
             "new pods used extra CPU while warming up, so the autoscaler added more",
             "autoscale.stabiliseUp: {time}"),
     BELOW_MIN("below-min", "replicas added up to the minimum", "there were too few replicas", "autoscale.min: {min}"),
@@ -95,13 +95,13 @@ public enum ScalingKind implements CauseKind {
     CPU_LIMIT(
             "held-by-cpu-limit",
             "evaluations held back by the CPU limit",
-            "the autoscaler scaled up slowly, as CPU use plateaued at {use}",
+            "the autoscaler scaled up slowly, since CPU use was capped at {use}",
             "cpuLimit",
             CauseTrait.SHORTAGE),
     LOW_CPU(
             "held-by-low-cpu",
             "evaluations held back by low CPU use",
-            "the autoscaler saw {metric} of {use}: {why}",
+            "the autoscaler watched {metric}, which stayed at {use}: {why}",
             "",
             CauseTrait.SHORTAGE),
     NO_REQUEST(

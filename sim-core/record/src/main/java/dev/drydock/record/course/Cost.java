@@ -103,7 +103,7 @@ public record Cost(
                                 "Number of rejections between nodes, at most one for each earlier message that varying latencies let overtake another on that link; no value if none overtook, or on links that lose or reorder messages.")
                         .phrased("number of messages rejected out of order"),
                 Measure.bytes(Measures.BYTES_SENT, "Bytes", "Total size of the messages between nodes.")
-                        .phrased("total message volume"),
+                        .phrased("total network traffic"),
                 Measure.count(
                                 Measures.MESSAGES_PER_OPERATION,
                                 "Messages per operation",
@@ -115,7 +115,7 @@ public record Cost(
                                 Measures.BYTES_PER_OPERATION,
                                 "Bytes per operation",
                                 "Size of the messages between nodes per successful operation.")
-                        .phrased("message volume per operation")
+                        .phrased("network traffic per operation")
                         .ranked(400)
                         .tolerating(0.25),
                 Measure.count(

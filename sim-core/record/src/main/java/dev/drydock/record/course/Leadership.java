@@ -360,7 +360,7 @@ public final class Leadership {
                                                 Measures.LEADERLESS_BYTES,
                                                 "Bytes without a leader",
                                                 "Size of messages between nodes without a leader, per loss of a leader during the warm-up or the load.")
-                                        .phrased("message volume during elections")
+                                        .phrased("network traffic during elections")
                                         .ranked(330)
                                         .tolerating(0.5)),
                         Measure.group(
@@ -376,7 +376,7 @@ public final class Leadership {
                                                 Measures.FIRST_LEADER,
                                                 "First leader",
                                                 "Time from the start of the nodes until a node first became leader.")
-                                        .phrased("time until the first leader")
+                                        .phrased("time to elect the first leader")
                                         .stated("the first leader was elected after %s")
                                         .with(traits -> traits.ifUnended("there was no leader within %s"))
                                         .ranked(350)
@@ -387,7 +387,7 @@ public final class Leadership {
                                                 "First lasting leader",
                                                 "Time from the start of the nodes until the election of the first"
                                                         + " lasting leader, which led for at least a second or to the end of the load. Leaders of one ballot round that overlap count as one.")
-                                        .phrased("time until the first stable leader")
+                                        .phrased("time to elect a stable leader")
                                         .stated("the first stable leader was elected after %s")
                                         .with(traits -> traits.ifUnended("there was no stable leader within %s"))
                                         .ranked(360),
