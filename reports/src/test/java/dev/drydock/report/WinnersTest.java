@@ -244,6 +244,6 @@ class WinnersTest {
 
         assertThat(star(sweep.run(), P99)).isEmpty();
         assertThat(json(compared(P99))).contains("winner=null", "equal=true");
-        assertThat(Answer.of(sweep.run())).contains("Across all variants, the p99 latency was 16.2 ms on average.");
+        assertThat(Answer.of(sweep.run())).contains("In every variant, the p99 latency was 16.2 ms on average.");
     }
 }

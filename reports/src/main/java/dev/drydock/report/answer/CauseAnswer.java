@@ -116,11 +116,11 @@ record CauseAnswer(
 
     private String relief(Blame blame, Blame.Relief other) {
         CauseSummary cause = blame.cause();
+        String some = other.amount() == 0 ? "no " : amount(other.amount(), cause) + (cause.share() > 0 ? " of " : other.amount() == 1 ? ".0 " : " ");
         String what = cause.fate() == Fate.HAPPENED
-                ? cause.cause().title()
-                : cause.of().noun() + "s " + (cause.fate().isLoss() ? "lost" : CauseWords.fate(cause)) + " this way";
-        return against(blame.variant(), other.variant()) + (cause.share() > 0 ? "the share of " : "the number of ") + what
-                + " dropped from " + amount(cause.amount(), cause) + " to " + amount(other.amount(), cause) + (cause.share() > 0 ? "" : " per trial");
+                ? "there were " + some + cause.cause().title()
+                : some + cause.of().noun() + "s " + (cause.fate() == Fate.UNANSWERED ? "were lost" : CauseWords.verb(cause)) + " this way";
+        return against(blame.variant(), other.variant()) + what + ", down from " + amount(cause.amount(), cause) + (cause.share() > 0 ? "" : " per trial");
     }
 
     private String what(Blame blame) {
@@ -197,8 +197,7 @@ record CauseAnswer(
                         + winner.map(other -> cut(other.variant(), "that", time(other.nanos())))
                                 .orElse("")),
                 delay.relief().filter(any -> winner.isEmpty()).stream()
-                        .map(other -> against(delay.variant(), other.variant()) + "this delay dropped from "
-                                + Quantities.time(delay.nanos()) + " to " + time(other.nanos())));
+                        .map(other -> against(delay.variant(), other.variant()) + "the time spent this way was " + time(other.nanos()) + ", down from " + Quantities.time(delay.nanos())));
     }
 
     /** Returns true if a variant ranks first, so that having less of the cause is why it wins. */

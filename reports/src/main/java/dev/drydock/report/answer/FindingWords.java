@@ -297,7 +297,7 @@ record FindingWords(Question question, Selection chosen) {
                 .count();
         return List.of(Words.sentence(where(finding)
                 + LeftOutWords.clause(new LeftOut(finding.summary()))
-                + (losing > finding.variants().size() && !continues(finding) ? ", the most of any variant" : "")));
+                + (losing > finding.variants().size() && !continues(finding) ? ", the highest rate of any variant" : "")));
     }
 
     private static String measured(Finding finding) {

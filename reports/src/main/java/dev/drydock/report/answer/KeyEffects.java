@@ -67,7 +67,7 @@ String what = Words.phrase(measure);
                 case NONE -> clauses.add("changing " + which + " made no difference" + (alone ? " to the " + what : ""));
                 case WITHIN_MARGIN ->
                     clauses.add(which + " had no significant effect" + (alone ? " on the " + what : "")
-                            + (losses.isEmpty() ? " (within " + Quantities.percent(Margin.SHARE) + ")" : losses));
+                            + (losses.isEmpty() ? " (under " + Quantities.percent(Margin.SHARE) + ")" : losses));
                 case UNDECIDED -> {
                     // The sentence has just listed the values of the only key.
                     String question = ofPair && swept.size() == 1

@@ -56,7 +56,7 @@ final class SweepAnswer {
         } else if (results.size() == 1
                 && results.getFirst().variants().size() == run.variants().size()) {
             Result only = results.getFirst();
-            clauses.add("across all variants, "
+            clauses.add("in every variant, "
                     + MeasureWords.clause(only.variants().getFirst(), only.summary(), false));
         } else if (!results.isEmpty()) {
             clauses.add(values(results));
@@ -128,7 +128,7 @@ final class SweepAnswer {
         return steady.isEmpty() ? ended : steady;
     }
 
-    /** Returns the results that read differently, the best first. */
+    /** Returns the results that read differently, the lowest first. */
     private List<Result> results() {
         Map<String, Result> byValue = new LinkedHashMap<>();
         for (VariantRecord variant : counted()) {
@@ -137,9 +137,9 @@ final class SweepAnswer {
                     .variants()
                     .add(variant);
         }
-        int sign = measure.better() == Measure.Better.HIGHER ? -1 : 1;
+        
         return byValue.values().stream()
-                .sorted(Comparator.comparingDouble(result -> sign * result.mean()))
+                .sorted(Comparator.comparingDouble(Result::mean))
                 .toList();
     }
 
@@ -161,7 +161,7 @@ final class SweepAnswer {
             return was + ListText.of(stated(List.of(results.getFirst(), titled.getFirst(), results.getLast())), "and");
         }
         return MeasureWords.subject(run, measure) + " ranged from "
-                + String.join(measure.better() == Measure.Better.HIGHER ? " down to " : " to ", stated(List.of(results.getFirst(), results.getLast())));
+                + String.join(" to ", stated(List.of(results.getFirst(), results.getLast())));
     }
 
     private boolean isFractional(List<Result> results) {
@@ -199,6 +199,6 @@ final class SweepAnswer {
     }
 
     private String among(List<VariantRecord> some) {
-        return some.size() == run.variants().size() ? "across all variants, " : "with " + words.of(some) + ", ";
+        return some.size() == run.variants().size() ? "in every variant, " : "with " + words.of(some) + ", ";
     }
 }

@@ -224,7 +224,7 @@ class CpuUseTest {
                 "cpu: 1 | 60% | 5ms, holdsCore: true, calls: [ { service: bank } ] | 2 | watched CPU use, which stayed at \\d+ %: threads were waiting for `bank` \\(`autoscale.cpu: 60%`\\)",
                 "cpu: 2 | 60% | 60ms | 1 | watched CPU use, which stayed at \\d+ %: `servers.cores` gives a replica 1 thread",
                 "cpu: 0.5, cpuLimit: 0.5 | 95% | 60ms | 4 | watched CPU use, which stayed at \\d+ %: a `cpuLimit` of 0.5 caps it",
-                "cpu: 0.1, cpuLimit: 0.1 | 80% | 150ms | 4 | scaled up slowly, since CPU use was capped at \\d+ % \\(`cpuLimit`\\)"
+                "cpu: 0.1, cpuLimit: 0.1 | 80% | 150ms | 4 | held utilisation at \\d+ %, hiding demand from the autoscaler \\(`cpuLimit`\\)"
             })
     void theAnswerSaysWhatHidTheLoadFromTheAutoscaler(String cpu, String target, String work, int threads, String why) {
         String bank = work.contains("bank")

@@ -39,7 +39,7 @@ final class BenchAnswerOptions {
             names = "--shard",
             paramLabel = "I/N",
             converter = BenchShard.class,
-            description = "Split the benchmarks into N shards and compare only shard I.")
+            description = "Split the benchmarks into N shards and run only shard I.")
     private Shard shard = Shard.ALL;
 
     @Option(

@@ -58,7 +58,7 @@ import picocli.CommandLine.Spec;
                     + " crash. The bounds are then widened step by step until the time limit is reached."
                     + " Between steps, Drydock also tries random schedules (see --random and --stress). The"
                     + " output refers to each set of bounds as a 'world'. If you specify a bound, a goal or a"
-                    + " search option such as --slow-disks, the bounds stay fixed. The protocol's defaults are"
+                    + " search option such as --slow-disks, widening is turned off. The protocol's defaults are"
                     + " used for any bounds you omit. You can use --members, --spares, --ordered and"
                     + " --lossless without disabling automatic widening.",
             "",

@@ -39,7 +39,7 @@ import picocli.CommandLine.Spec;
                     + " these two policies shows how much improvement is possible. When you compare policies"
                     + " for placing shard leaders, the policy named 'none' is included instead. If a service"
                     + " was imported from a proxy configuration, its current policy is compared with the other"
-                    + " policies available in that proxy.",
+                    + " policies that the proxy supports.",
             "",
             "If you specify two run folders, nothing is simulated. Instead, trials with the same"
                     + " seed are compared across the two runs. The output shows which checks and measures got"

@@ -32,7 +32,7 @@ class CureAnswersTest {
                 """);
 
         assertThat(run.cause().key()).isEqualTo("balancer.policy");
-        assertThat(run.why()).containsPattern("With `jsq`, this delay dropped from");
+        assertThat(run.why()).containsPattern("With `jsq`, the time spent this way was .*, down from");
     }
 
     /** The crash and the return each cause one rebalance. */

@@ -257,7 +257,7 @@ class HeadlineTest {
                 .startsWith("The p99 write latency was 20.0 ms with `latency: 5ms` and 200 ms with `latency: 50ms`.");
         assertThat(run.cause().key()).isEqualTo("network.latency");
         assertThat(run.why())
-                .contains("`maxPending` made no difference to the p99 write latency.", "With `latency: 5ms`, this delay dropped ", "to 10.0 ms.");
+                .contains("`maxPending` made no difference to the p99 write latency.", "With `latency: 5ms`, the time spent this way was 10.0 ms, down from ");
     }
 
     @Test

@@ -147,8 +147,8 @@ public final class ScenarioLoader {
         List<Variant> variants = variants(text, settings, document, scenario, composing, found);
         found.complain();
         checkPlaces(scenario, variants, document);
-        scenario.figures().ifPresent(figures -> checkFigures(figures, variants, settings, document));
         List<Remark> remarks = new ArrayList<>(found.all(document, variants));
+scenario.figures().flatMap(figures -> checkFigures(figures, variants, settings, document)).ifPresent(remarks::add);
         if (document.isModelled() && scenario.equals(read(text.unmodelled(base.settings()), text, base.settings()))) {
             remarks.add(Remark.withoutEffect(
                     "model",
@@ -187,11 +187,15 @@ public final class ScenarioLoader {
         }
     }
 
-    /** Accepts what compare and --find can add to the sweep, and values that a setting has taken out of it. */
-    private void checkFigures(FigureOptions figures, List<Variant> variants, List<Setting> settings, Document document)
+    /**
+     * Accepts what compare and --find can add to the sweep. A file may keep the names of values that were taken out of its
+     * sweep, as the scenario of a stored run does.
+     */
+    private Optional<Remark> checkFigures(FigureOptions figures, List<Variant> variants, List<Setting> settings, Document document)
             throws Mistakes {
         boolean resweeps = settings.stream().anyMatch(setting -> (setting.path() + ".").startsWith("sweep."));
-        new FigureCheck(
+        List<String> unused = new ArrayList<>();
+new FigureCheck(
                         protocols.measures().all().stream().map(Measure::name).toList(),
                         protocols.measures()::named,
                         variants.stream().map(Variant::settings).toList())
@@ -202,8 +206,10 @@ public final class ScenarioLoader {
                         value -> resweeps
                                 || protocols.policies().containsKey(value)
                                 || protocols.leaderPolicies().containsKey(value)
-                                || protocols.inScenarios().containsKey(value));
+                                || protocols.inScenarios().containsKey(value)
+ || (settings.stream().noneMatch(setting -> setting.path().equals("figures.names." + value)) && unused.add(value)));
         document.complain();
+        return unused.stream().findFirst().map(value -> Remark.withoutEffect("figures.names." + value, "the sweep has no such value", "correct or remove it"));
     }
 
     /** Finds settings of keys whose values come from the sweep. */

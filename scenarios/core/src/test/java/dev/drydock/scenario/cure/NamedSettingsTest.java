@@ -44,6 +44,7 @@ class NamedSettingsTest {
             "nodes.group.place", "nodes.group.place=[dallas, washington, dallas, washington, dallas]",
             "workload.clients", "workload.clients.place=london",
             "network.latency", "network.latency=100us",
+"caller.retries", "services.api.caller.retries.most=0",
             "connections.idleTimeout", "services.api.balancer.connections.idleTimeout=4s",
             "grace", "nodes.containers.worker.grace=15m",
             "exits", "nodes.changes[0].with.exits.after=1h",

@@ -159,7 +159,7 @@ final class WorkloadCpu {
                                 "Mean number of cores that a running replica used, with all its containers; 0.25 is 250m.")
                         .preferring(Better.NEITHER)
                         .tolerating(0.15)
-                        .phrased("per-replica core usage"),
+                        .phrased("number of cores used per replica"),
                 Measure.share(
                                 Measures.THROTTLED,
                                 "Throttled periods",

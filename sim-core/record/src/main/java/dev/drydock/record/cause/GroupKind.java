@@ -63,7 +63,7 @@ public enum GroupKind implements CauseKind {
     HANDOVER(
             "handover",
             "operations during handovers|handover",
-            "the leadership or the members changed on request|waiting for a leadership handover and client retries",
+            "the leadership or the members changed on request|retrying during a leadership handover",
             "workload.timeout: {timeout}"),
     LAGGING_TARGET(
             "lagging-target",
@@ -115,7 +115,7 @@ public enum GroupKind implements CauseKind {
     MESSAGE_LOST(
             "message-lost",
             "operations with a lost message|timeout after a lost message",
-            "the network lost a request or its answer|waiting for the timeout after a lost message",
+            "the network lost a request or its answer|waiting for a timeout after a lost message",
             "network.loss"),
     PEER_LOSS(
             "peer-loss",

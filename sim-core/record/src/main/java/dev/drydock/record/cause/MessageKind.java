@@ -97,10 +97,10 @@ public enum MessageKind implements CauseKind {
     PARKED("; parked in `{queue}`", ""),
 
     // Details of Kafka.
-    ONE_EACH(", and the partition count limited scaling", ""),
+    ONE_EACH(", with too few partitions for more consumers", ""),
     REFUSED_SETTING("the broker lets no consumer join: its {bound} is {limit}", "{key}: {time}"),
     LONG_BACK_OFF(
-            "consumers backed off longer than the {interval} `maxPollInterval`, so retries started over", "backOff: {time}"),
+            "processing plus back-off exceeded the {interval} `maxPollInterval`, so retries started over", "backOff: {time}"),
     LONG_BATCH("a batch of {messages} took longer than the {interval} `maxPollInterval`", "maxPollRecords"),
     LONG_HANDLER("polls took too long, so consumers kept rejoining", "maxPollInterval: {interval}"),
     POLLS_HELD("polls exceeded `maxPollInterval`, waiting for {callee}", ""),

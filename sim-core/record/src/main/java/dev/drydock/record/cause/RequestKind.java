@@ -212,7 +212,7 @@ public enum RequestKind implements CauseKind {
     PAUSING(
             "{service}-pausing",
             "pausing servers of {service}|at pausing servers of {service}",
-            "in pauses on {servers:server} in `{service}`",
+            "waiting for {servers:paused server} in `{service}`",
             "servers.pauses"),
     SLOWED(
             "{service}-slowed",
@@ -227,7 +227,7 @@ public enum RequestKind implements CauseKind {
     UNSTEADY(
             "{service}-unsteady",
             "unsteady servers of {service}|at unsteady servers of {service}",
-            "on {servers:variable-speed server} in `{service}`",
+            "on {servers:server} in `{service}` whose speed fluctuated",
             "balancer.policy"),
     SLOWER(
             "{service}-slower",
@@ -304,14 +304,14 @@ public enum RequestKind implements CauseKind {
     NO_KEEPALIVE(", unnoticed without `connections.keepalive`", "balancer.health: not set"),
     PANIC(", as health was ignored in panic mode", "health.panic.threshold"),
     UNTIL_CHECKED(", until enough checks had failed", "health.active.interval: {time}"),
-    NO_OUTLIERS(", and outlier detection was off", "health.outliers: not set"),
+    NO_OUTLIERS(", which stayed in rotation", "health.outliers: not set"),
     UNTIL_MARKED(", until `max_fails` was reached", "max_fails"),
     NOT_COUNTED(", and `max_fails` does not count status 500", "*_next_upstream"),
     FEW_EJECTED(", and {most} of {all} servers may be ejected", "health.outliers.maxEjectionShare"),
     BETWEEN_EJECTIONS(", before or between ejections", "health.outliers"),
     NEVER_EJECTED(", without causing an ejection", "health.outliers"),
     LISTED(", which stayed listed {until}", ""),
-    RENEWED(", which stayed listed: each new {registry} leader reset the `{key}`", ""),
+    RENEWED(", which stayed listed while new {registry} leaders kept renewing its `{key}`", ""),
     OVERDUE(", which stayed listed while {registry} was leaderless or unreachable", "balancer.health"),
 
     // Why no server was chosen.

@@ -95,7 +95,7 @@ public enum ScalingKind implements CauseKind {
     CPU_LIMIT(
             "held-by-cpu-limit",
             "evaluations held back by the CPU limit",
-            "the autoscaler scaled up slowly, since CPU use was capped at {use}",
+            "the CPU limit held utilisation at {use}, hiding demand from the autoscaler",
             "cpuLimit",
             CauseTrait.SHORTAGE),
     LOW_CPU(

@@ -140,7 +140,7 @@ private static final List<String> NAMED_BY_USERS = List.of("service", "queue", "
         };
     }
 
-    /** Returns {@code s2}, or with an adjective {@code the crashed server s2}; without names, {@code a server} or {@code multiple servers}. */
+    /** Returns {@code s2}, or with an adjective {@code the crashed server s2}; without names, {@code a server}, {@code 3 servers} or just {@code servers}. */
     private static String things(Term term, Column column, String noun) {
 String mark = column == Column.MARKED && NAMED_BY_USERS.contains(noun) ? "`" : "";
         List<String> names = term.arguments().stream().map(name -> mark + name.text() + mark).toList();
@@ -148,9 +148,9 @@ String mark = column == Column.MARKED && NAMED_BY_USERS.contains(noun) ? "`" : "
 
             return (noun.contains(" ") ? "the " + counted(term, noun) + " " : "") + ListText.of(names, "and");
         }
-        return term.low() == 0
+        return term.low() == 0 || (term.low() > 1 && term.low() < term.high())
                 ? noun + "s"
-                : (term.high() == 1 ? "a" : term.low() > 1 && term.low() < term.high() ? "multiple" : range(term, Column.REASON)) + " " + counted(term, noun);
+                : (term.high() == 1 ? "a" : range(term, Column.REASON)) + " " + counted(term, noun);
     }
 
     private static String counted(Term term, String noun) {
