@@ -85,17 +85,19 @@ final class OperationCost {
         }
     }
 
-    /** Returns a node's relative part of the requests. Balancing by load fails in a storm, but would work without one. */
+    /**
+     * Returns a node's relative part of the requests. Balancing by load fails in a storm, but would work without one.
+     * Otherwise its answers count, allowing for the fact that a weaker machine answers fewer requests when it is full.
+     */
     private double weight(int shard, int node) {
-        if (store.spec
-                .group()
-                .shards()
-                .filter(shards -> shards.leaders().policy().name().equals("by-load"))
-                .isPresent()) {
-            SharedMachine machine = store.shards.machine(store.shards.machineOf(shard, node));
-            return machine.speed() * (machine.cores() > 0 ? machine.cores() : 1);
+        double answered = store.groups.get(shard).destination.counts.answers[node] + 1.0;
+        if (store.shards == null) {
+            return answered;
         }
-        return store.groups.get(shard).destination.counts.answers[node] + 1.0;
+        SharedMachine machine = store.shards.machine(store.shards.machineOf(shard, node));
+        double power = machine.speed() * (machine.cores() > 0 ? machine.cores() : 1);
+        String policy = store.spec.group().shards().orElseThrow().leaders().policy().name();
+        return policy.equals("by-load") ? power : answered / power;
     }
 
     /** Returns the busy time of the busiest among a node's links, and the disk and card that it has to itself. */
