@@ -3,7 +3,6 @@ package dev.drydock.verdict;
 import static dev.drydock.verdict.HotMachine.FULL;
 import static dev.drydock.verdict.HotMachine.HOT;
 
-import dev.drydock.record.FaultBand;
 import dev.drydock.record.Measures;
 import dev.drydock.record.NodeResource;
 import dev.drydock.record.ShardMeasures;
@@ -130,22 +129,14 @@ record HeatJudge(HotMachine.InTrial seen, TrialRecord trial, MachineLoads loads,
                 && !trial.measures().containsKey(Measures.ARRIVALS)
                 && 2
                                 * seen.periods.stream()
-                                        .filter(period -> isSlowedIn(period, seen.busiest(period)))
+                                        .filter(period -> seen.isSlowedIn(period, seen.busiest(period)))
                                         .count()
                         > seen.periods.size();
     }
 
     /** Returns true if a fault slowed it at any time. */
     private boolean wasSlowed() {
-        return isSlowed() || (heat == Quantity.BUSY && isSlowedIn(loads.withWarmup(), seen.overall));
-    }
-
-    private boolean isSlowedIn(Period period, int machine) {
-        String name = loads.names().get(machine);
-        return trial.faults().stream()
-                .filter(fault -> fault.fromNanos() < period.untilNanos && period.fromNanos < fault.untilNanos())
-                .map(FaultBand::disruption)
-                .anyMatch(fault -> fault.slowsNodes() && fault.nodes().contains(name));
+        return isSlowed() || (heat == Quantity.BUSY && seen.isSlowedIn(loads.withWarmup(), seen.overall));
     }
 
     /** Services, lost operations and elections are other work, which cannot be told apart here. */

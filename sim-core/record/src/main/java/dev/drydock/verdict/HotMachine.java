@@ -221,7 +221,10 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) implem
         /** The periods that are explained. */
         final List<Period> periods;
 
-        /** The busiest machine over the whole measured time; of several full ones, the busiest with the warm-up. */
+        /**
+         * The busiest machine over the whole measured time. Of several full ones, it is one whose slowdown caused the
+         * most losses, or else the busiest with the warm-up.
+         */
         final int overall;
 
         private final Reason reason;
@@ -236,8 +239,9 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) implem
             this.overall = IntStream.range(0, loads.names().size())
                     .filter(machine -> heat == Quantity.BUSY && whole.of(heat, machine) >= FULL)
                     .boxed()
-                    .max(Comparator.comparingDouble(
-                            machine -> loads.withWarmup().of(heat, machine)))
+                    .max(Comparator.comparing((Integer machine) ->
+                                    lostMostTo(OperationCause.SLOW_PROCESSOR) && isSlowedIn(whole, machine))
+                            .thenComparingDouble(machine -> loads.withWarmup().of(heat, machine)))
                     .orElse(whole.highest(heat));
             this.reason = new HeatJudge(this, trial, loads, heat).judge();
         }
@@ -293,6 +297,14 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) implem
             return trial.measures().getOrDefault(ShardMeasures.HOTTEST, 0.0)
                     * usual(Quantity.LEADERS)
                     * (double) (loads.names().size() - lostMachines());
+        }
+
+        boolean isSlowedIn(Period period, int machine) {
+            String name = loads.names().get(machine);
+            return trial.faults().stream()
+                    .filter(fault -> fault.fromNanos() < period.untilNanos && period.fromNanos < fault.untilNanos())
+                    .map(FaultBand::disruption)
+                    .anyMatch(fault -> fault.slowsNodes() && fault.nodes().contains(name));
         }
 
         boolean lostMostTo(OperationCause cause) {
