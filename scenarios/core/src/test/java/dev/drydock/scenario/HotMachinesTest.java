@@ -75,7 +75,7 @@ class HotMachinesTest {
                 PILED
                         + "machines.count=12; workload.keys={zipf: {count: 1200, exponent: 1}}; faults=[{at: 500ms, for: 2s, crash: all}]; answer=shards.load.max | led shard 1,",
                 "nodes.group.shards.count=1; answer=shards.load.max | fewer leaders than machines",
-                "faults=[{at: 1s, for: 1500ms, crash: m1}]; answer=shards.leaders.maxAtEnd | did not move back",
+                "faults=[{at: 1s, for: 1500ms, crash: m1}]; answer=shards.leaders.maxAtEnd | never moved back",
                 PILED
                         + "duration=15s; workload.arrivals={poisson: 30/s}; nodes.group.shards.leaders={policy: equal-counts, interval: 1s, delay: 3s}; answer=shards.leaders.imbalance | Leaders kept moving",
                 PILED
