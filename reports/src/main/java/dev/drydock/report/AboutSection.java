@@ -36,7 +36,9 @@ final class AboutSection {
                 dl(
                                 fact(live ? "Duration" : "Simulated time", VariantWords.durations(run)),
                                 iff(start(run), start -> fact("Start", start)),
-                                fact("Warm-up", run.warmupNanos() == 0 ? "none" : Quantities.plainTime(run.warmupNanos())),
+                                fact(
+                                        "Warm-up",
+                                        run.warmupNanos() == 0 ? "none" : Quantities.plainTime(run.warmupNanos())),
                                 iff(Setup.of(run).network(), network -> fact("Network", network)),
                                 iff(LimitNotes.library(run), library -> fact("Library", library)),
                                 iff(LimitNotes.systems(run), systems -> fact("Modelled on", systems)),

@@ -140,7 +140,8 @@ class HtmlReportTest {
                 .contains("<strong>Interrupted </strong>after 7 of 20 trials; so far: ")
                 .doesNotContain("Passed.");
         assertThat(HtmlReport.render(SampleRuns.interruptedSweep()))
-                .contains("1 of 3 variants has no finished trial: heartbeat\u00a0=\u00a0200ms, preVote\u00a0=\u00a0true.");
+                .contains(
+                        "1 of 3 variants has no finished trial: heartbeat\u00a0=\u00a0200ms, preVote\u00a0=\u00a0true.");
         assertThat(HtmlReport.render(SampleRuns.nothingDone())).contains("No trial finished.");
     }
 

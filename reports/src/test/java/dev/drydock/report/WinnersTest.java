@@ -199,7 +199,8 @@ class WinnersTest {
         variant("b", 31, 10, 20);
 
         assertThat(text(sweep.run()))
-                .containsPattern("too few trials to rank the variants by .* \\(try --trials \\d+ to distinguish `a` from `b`\\)");
+                .containsPattern(
+                        "too few trials to rank the variants by .* \\(try --trials \\d+ to distinguish `a` from `b`\\)");
     }
 
     @Test
@@ -218,7 +219,8 @@ class WinnersTest {
         variant("b", 31, 10, 20);
 
         assertThat(text(sweep.run()))
-                .containsPattern("too few trials to tell whether `policy` affects the p99 latency \\(try --trials \\d+\\)")
+                .containsPattern(
+                        "too few trials to tell whether `policy` affects the p99 latency \\(try --trials \\d+\\)")
                 .doesNotContain("no significant");
     }
 

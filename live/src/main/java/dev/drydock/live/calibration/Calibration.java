@@ -150,8 +150,8 @@ public final class Calibration {
                 entries.remove(entry);
                 missing.add(entry.path() + " is not in the model, because the sweep sets it.");
             } else if (entry.path().equals("network.jitter") && given.parts().containsKey(Kind.ONE_WAY)) {
-                missing.add("The fitted network.jitter does not apply to " + given.parts().get(Kind.ONE_WAY)
-                        + ", so these links are too fast in the simulation.");
+                missing.add("The fitted network.jitter does not apply to "
+                        + given.parts().get(Kind.ONE_WAY) + ", so these links are too fast in the simulation.");
             }
         }
         return new Result(entries, missing, costs.checks());
@@ -301,7 +301,8 @@ public final class Calibration {
                 "service times, scaled to speed 1",
                 FEWEST,
                 () -> steady.map(Fit::of)
-                        .orElseGet(() -> Fit.of(service.work().orElseThrow(), (own, ratio) -> own * ratio, ratios, count)));
+                        .orElseGet(() ->
+                                Fit.of(service.work().orElseThrow(), (own, ratio) -> own * ratio, ratios, count)));
         if (service.timedOut() >= MANY_TIMEOUTS && count >= FEWEST && !isSwept(path)) {
             missing.add(String.format(
                     Locale.ROOT,

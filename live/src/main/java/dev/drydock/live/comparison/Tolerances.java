@@ -1,7 +1,5 @@
 package dev.drydock.live.comparison;
 
-import java.util.Optional;
-import java.util.stream.Stream;
 import dev.drydock.record.LiveComparison.Basis;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
@@ -9,8 +7,10 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 
 /**
  * The accepted differences between measured and simulated values. One that the user gives replaces the declared one. It
@@ -66,7 +66,9 @@ public final class Tolerances {
         Stream<String> own =
                 isOfFirstService(measure) ? names(measure).stream().map(UNPREFIXED::concat) : Stream.empty();
         return DoubleStream.concat(
-                        Stream.concat(own, names(measure).stream()).filter(byName::containsKey).mapToDouble(byName::get),
+                        Stream.concat(own, names(measure).stream())
+                                .filter(byName::containsKey)
+                                .mapToDouble(byName::get),
                         DoubleStream.of(declared).filter(tolerance -> tolerance > 0))
                 .findFirst();
     }

@@ -116,11 +116,13 @@ record CauseAnswer(
 
     private String relief(Blame blame, Blame.Relief other) {
         CauseSummary cause = blame.cause();
-        String some = other.amount() == 0 ? "no " : amount(other.amount(), cause) + (cause.share() > 0 ? " of " : other.amount() == 1 ? ".0 " : " ");
-        String what = cause.fate() == Fate.HAPPENED
-                ? "there were " + some + cause.cause().title()
-                : some + cause.of().noun() + "s " + (cause.fate() == Fate.UNANSWERED ? "were lost" : CauseWords.verb(cause)) + " this way";
-        return against(blame.variant(), other.variant()) + what + ", down from " + amount(cause.amount(), cause) + (cause.share() > 0 ? "" : " per trial");
+        String things = cause.fate() == Fate.HAPPENED
+                ? cause.cause().title()
+                : cause.of().noun() + "s " + (cause.fate().isLoss() ? "lost" : CauseWords.fate(cause))
+                        + " for this reason";
+        return against(blame.variant(), other.variant()) + (cause.share() > 0 ? "the share of " : "the number of ")
+                + things + " was " + amount(other.amount(), cause) + ", down from " + amount(cause.amount(), cause)
+                + (cause.share() > 0 ? "" : " per trial");
     }
 
     private String what(Blame blame) {
@@ -178,15 +180,20 @@ record CauseAnswer(
         Cause cause = delay.part().cause();
         String share = delay.share() > 0.5 ? "most" : Math.round(100 * delay.share()) + " %";
         Optional<Delay.Relief> winner = delay.relief().filter(other -> leads(other.variant()));
-        String spent = followsItsVariants() ? share + " of it was spent "
-: delay.time().ofOutage()
-                        ? (winner.isPresent() ? Quantities.time(delay.nanos()) : share) + " of the " + (after.isPresent() ? "outage" : delay.outage().measure().phrase()) + " was spent "
+        String spent = followsItsVariants()
+                ? share + " of it was spent "
+                : delay.time().ofOutage()
+                        ? (winner.isPresent() ? Quantities.time(delay.nanos()) : share) + " of the "
+                                + (after.isPresent()
+                                        ? "outage"
+                                        : delay.outage().measure().phrase()) + " was spent "
                         : who(delay) + " spent "
                                 + (winner.isPresent() ? Quantities.time(delay.nanos()) : share + " of their time")
                                 + " ";
         return Stream.concat(
-                Stream.of((followsItsVariants() ? "" : where) + spent
-+ reason(cause)
+                Stream.of((followsItsVariants() ? "" : where)
+                        + spent
+                        + reason(cause)
                         + delay.aftermath()
                                 .map(rest -> ", and " + Math.round(100 * rest.share()) + " % "
                                         + reason(rest.part().cause()))
@@ -197,7 +204,8 @@ record CauseAnswer(
                         + winner.map(other -> cut(other.variant(), "that", time(other.nanos())))
                                 .orElse("")),
                 delay.relief().filter(any -> winner.isEmpty()).stream()
-                        .map(other -> against(delay.variant(), other.variant()) + "the time spent this way was " + time(other.nanos()) + ", down from " + Quantities.time(delay.nanos())));
+                        .map(other -> against(delay.variant(), other.variant()) + "that time was " + time(other.nanos())
+                                + ", down from " + Quantities.time(delay.nanos())));
     }
 
     /** Returns true if a variant ranks first, so that having less of the cause is why it wins. */

@@ -77,14 +77,16 @@ final class CurveAnswer {
         }
         List<String> details = new ArrayList<>();
         if (many) {
-            details.add("of the " + curves.size() + " curves, only those with the highest and lowest " + Words.phrase(measure) + " at "
+            details.add("of the " + curves.size() + " curves, only those with the highest and lowest "
+                    + Words.phrase(measure) + " at "
                     + Words.setting(
                             axis.name(),
                             axis.written(described
                                     .getFirst()
                                     .at(common.orElseThrow())
                                     .orElseThrow()
-                                    .variant())) + " are described");
+                                    .variant()))
+                    + " are described");
         }
         crossing().ifPresent((many ? details : clauses)::add);
         new AxisLabels(axis).together(run).ifPresent(clauses::add);
@@ -213,10 +215,10 @@ final class CurveAnswer {
             Curve one = curves.get(i);
             for (Curve other : curves.subList(i + 1, curves.size())) {
                 one.crossing(other, pairs)
-                        .ifPresent(step -> crossings.add((pairs == 1
-                                        ? "the curves"
-                                        : "the curves for " + name(one) + " and for " + name(other))
-                                + " cross between " + place(step.getFirst()) + " and " + place(step.getLast())));
+                        .ifPresent(step -> crossings.add(
+                                (pairs == 1 ? "the curves" : "the curves for " + name(one) + " and for " + name(other))
+                                        + " cross between " + place(step.getFirst()) + " and "
+                                        + place(step.getLast())));
             }
         }
         return crossings.stream()

@@ -1,6 +1,5 @@
 package dev.drydock.report.answer;
 
-import java.util.stream.Stream;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Measure;
@@ -35,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Puts each kind of finding into words. */
 record FindingWords(Question question, Selection chosen) {
@@ -253,7 +253,8 @@ record FindingWords(Question question, Selection chosen) {
 
         if (continues(finding)) {
             Finding before = told().get(told().indexOf(finding) - 1);
-            if (before.kind() == Finding.Kind.BOTTLENECK || (before.kind() == Finding.Kind.CAUSE && !cause(before).isOnlyCase())) {
+            if (before.kind() == Finding.Kind.BOTTLENECK
+                    || (before.kind() == Finding.Kind.CAUSE && !cause(before).isOnlyCase())) {
                 return "in that case, ";
             }
         }
@@ -281,7 +282,8 @@ record FindingWords(Question question, Selection chosen) {
         Explanation.Value value = finding.found(Explanation.Value.class);
         Statement values = statement(finding);
         String first = Words.sentence((value.successesOnly() ? "excluding failures, " : "") + values.clause());
-        return Stream.concat(Stream.of(first), values.details().stream().map(Words::sentence)).toList();
+        return Stream.concat(Stream.of(first), values.details().stream().map(Words::sentence))
+                .toList();
     }
 
     private List<String> bottleneck(Finding finding) {
@@ -297,7 +299,9 @@ record FindingWords(Question question, Selection chosen) {
                 .count();
         return List.of(Words.sentence(where(finding)
                 + LeftOutWords.clause(new LeftOut(finding.summary()))
-                + (losing > finding.variants().size() && !continues(finding) ? ", the highest rate of any variant" : "")));
+                + (losing > finding.variants().size() && !continues(finding)
+                        ? ", the highest rate of any variant"
+                        : "")));
     }
 
     private static String measured(Finding finding) {
@@ -315,7 +319,11 @@ record FindingWords(Question question, Selection chosen) {
     private static String diskLoss(Explanation.LostWrites lost) {
         DiskLoss loss = lost.loss();
         return String.format(
-                Locale.ROOT, "at %.1f s in trial %d, %s", loss.nanos() / 1e9, lost.trial().number(), loss.what());
+                Locale.ROOT,
+                "at %.1f s in trial %d, %s",
+                loss.nanos() / 1e9,
+                lost.trial().number(),
+                loss.what());
     }
 
     private static String behind(Explanation.LostWrites lost) {

@@ -28,7 +28,7 @@ final class KeyEffects {
      * @param alone false if the clauses continue a sentence that names the measure
      */
     static List<String> clauses(RunRecord run, Measure measure, List<String> swept, boolean alone) {
-String what = Words.phrase(measure);
+        String what = Words.phrase(measure);
         Map<Effect.Kind, List<String>> keys = new TreeMap<>();
         List<String> changingLosses = new ArrayList<>();
         String advice = "";
@@ -64,7 +64,8 @@ String what = Words.phrase(measure);
             boolean one = names.size() == 1;
             String losses = names.stream().anyMatch(changingLosses::contains) ? ", but changed the loss rate" : "";
             switch (entry.getKey()) {
-                case NONE -> clauses.add("changing " + which + " made no difference" + (alone ? " to the " + what : ""));
+                case NONE ->
+                    clauses.add("changing " + which + " made no difference" + (alone ? " to the " + what : ""));
                 case WITHIN_MARGIN ->
                     clauses.add(which + " had no significant effect" + (alone ? " on the " + what : "")
                             + (losses.isEmpty() ? " (under " + Quantities.percent(Margin.SHARE) + ")" : losses));
@@ -106,7 +107,8 @@ String what = Words.phrase(measure);
                 .toList();
         return groups.stream().allMatch(group -> group.size() == 2) || values.contains("")
                 ? ""
-                : " to distinguish " + Words.setting("", values.getFirst()) + " from " + Words.setting("", values.getLast());
+                : " to distinguish " + Words.setting("", values.getFirst()) + " from "
+                        + Words.setting("", values.getLast());
     }
 
     /** Returns the sets of variants that differ in this key alone. */

@@ -70,7 +70,8 @@ final class MeasureWords {
                         && !measure.is(Traits.Kind.INDICATOR)
                         && !summary.hasLowerBounds();
         return Optional.of(
-                        "in the worst of " + CountText.grouped(summary.samples().size(), "trial") + ", the " + Words.phrase(measure) + " was " + Quantities.format(worst, measure.unit()))
+                        "in the worst of " + CountText.grouped(summary.samples().size(), "trial") + ", the "
+                                + Words.phrase(measure) + " was " + Quantities.format(worst, measure.unit()))
                 .filter(any -> far);
     }
 

@@ -56,8 +56,8 @@ final class SweepAnswer {
         } else if (results.size() == 1
                 && results.getFirst().variants().size() == run.variants().size()) {
             Result only = results.getFirst();
-            clauses.add("in every variant, "
-                    + MeasureWords.clause(only.variants().getFirst(), only.summary(), false));
+            clauses.add(
+                    "in every variant, " + MeasureWords.clause(only.variants().getFirst(), only.summary(), false));
         } else if (!results.isEmpty()) {
             clauses.add(values(results));
             Effect.Kind strongest = KeyEffects.strongest(run, measure);
@@ -137,7 +137,7 @@ final class SweepAnswer {
                     .variants()
                     .add(variant);
         }
-        
+
         return byValue.values().stream()
                 .sorted(Comparator.comparingDouble(Result::mean))
                 .toList();

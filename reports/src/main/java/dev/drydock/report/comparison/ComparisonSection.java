@@ -1,6 +1,5 @@
 package dev.drydock.report.comparison;
 
-import dev.drydock.report.figure.Labels;
 import static j2html.TagCreator.code;
 import static j2html.TagCreator.div;
 import static j2html.TagCreator.each;
@@ -23,6 +22,7 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.block.BlockHtml;
 import dev.drydock.report.comparison.Contest.Row;
+import dev.drydock.report.figure.Labels;
 import dev.drydock.report.page.PageFrame;
 import dev.drydock.stats.Comparison;
 import dev.drydock.stats.Comparison.Pair;

@@ -92,8 +92,7 @@ public final class CureWords {
         return new Advice(
                 joined(
                         found.curedBySweep()
-                                ? "The variant " + change(cure.set(), List.of())
-                                        + " passed. Extra load was not tested."
+                                ? "The variant " + change(cure.set(), List.of()) + " passed. Extra load was not tested."
                                 : Words.sentence(change(cure.set(), cure.proxyLines()) + ", "
                                         + effect(cure.shift(), "and") + "the run passed"),
                         worse.isEmpty() ? "" : "However, " + String.join(", and ", worse) + ".",

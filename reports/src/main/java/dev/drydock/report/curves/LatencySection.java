@@ -1,6 +1,5 @@
 package dev.drydock.report.curves;
 
-import dev.drydock.report.figure.Labels;
 import static j2html.TagCreator.div;
 import static j2html.TagCreator.each;
 import static j2html.TagCreator.h2;
@@ -14,6 +13,7 @@ import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.chart.PageData;
 import dev.drydock.report.comparison.Contest;
+import dev.drydock.report.figure.Labels;
 import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.wording.LeftOutWords;
 import dev.drydock.report.wording.Quantities;
@@ -52,10 +52,10 @@ public final class LatencySection {
                 h2("Latency"),
                 PageFrame.note(data.choice()),
                 PageFrame.note(counted(run) + leftOut(run)
-                                + " Lines combine all trials; a point with whiskers shows the mean of that"
-                                + " percentile across trials, with its "
-                                + Quantities.percent(Variants.confidence(run))
-                                + " confidence interval."),
+                        + " Lines combine all trials; a point with whiskers shows the mean of that"
+                        + " percentile across trials, with its "
+                        + Quantities.percent(Variants.confidence(run))
+                        + " confidence interval."),
                 div(label(
                                 text("Show "),
                                 select(each(views, view -> option(view.name()).withValue(view.value())))

@@ -1,6 +1,5 @@
 package dev.drydock.report.failure;
 
-import dev.drydock.report.figure.Labels;
 import static j2html.TagCreator.b;
 import static j2html.TagCreator.details;
 import static j2html.TagCreator.div;
@@ -18,6 +17,7 @@ import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.answer.FailureAnswer;
 import dev.drydock.report.block.BlockHtml;
 import dev.drydock.report.cure.CureSection;
+import dev.drydock.report.figure.Labels;
 import dev.drydock.report.history.AnomalyFigure;
 import dev.drydock.report.history.AnomalyWords;
 import dev.drydock.report.history.ConflictFigure;

@@ -1,14 +1,14 @@
 package dev.drydock.report.figure;
 
-import dev.drydock.record.VariantRecord;
-import dev.drydock.verdict.Ranking;
 import dev.drydock.record.FigureOptions;
 import dev.drydock.record.FigureOptions.Axis;
 import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
+import dev.drydock.record.VariantRecord;
 import dev.drydock.report.wording.RunOutcome;
 import dev.drydock.report.wording.VariantWords;
+import dev.drydock.verdict.Ranking;
 import dev.drydock.verdict.SweepMatrix;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.drydock.report.lead;
 
-import dev.drydock.report.wording.LineBreaks;
 import static j2html.TagCreator.div;
 import static j2html.TagCreator.each;
 import static j2html.TagCreator.figcaption;
@@ -23,6 +22,7 @@ import dev.drydock.report.figure.Picture;
 import dev.drydock.report.live.LiveFigure;
 import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.sweep.SweepFigures;
+import dev.drydock.report.wording.LineBreaks;
 import dev.drydock.report.wording.Places;
 import dev.drydock.report.wording.PortableRun;
 import dev.drydock.verdict.LoadCurves;
@@ -138,7 +138,8 @@ public final class MainPicture {
         return figure(
                         drawing(panels, "wide", WIDE, WIDE / panels.charts().size()),
                         drawing(panels.startingWith(first), "narrow", NARROW, NARROW),
-                        figcaption(LineBreaks.unbroken(panels.title() + ". " + panels.details().strip()))
+                        figcaption(LineBreaks.unbroken(
+                                        panels.title() + ". " + panels.details().strip()))
                                 .withClass("note"))
                 .withClass("lead");
     }

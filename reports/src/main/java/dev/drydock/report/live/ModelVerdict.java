@@ -1,6 +1,5 @@
 package dev.drydock.report.live;
 
-import java.util.stream.Stream;
 import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Circumstance;
 import dev.drydock.record.LiveComparison;
@@ -22,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Whether the simulation was close enough in the measures that a scenario is about, and what decides the rest.
@@ -66,7 +66,8 @@ record ModelVerdict(Verdict.Status status, String text, Optional<String> command
         }
         Stream<String> unsimulated = Variants.measures(live).stream()
                 .filter(measure -> measure.plainName().equals(Measures.GOODPUT))
-                .filter(measure -> lacking(measure, comparison).size() == comparison.variants().size())
+                .filter(measure -> lacking(measure, comparison).size()
+                        == comparison.variants().size())
                 .map(Measure::name);
         Map<Boolean, List<Measure>> skipped = Stream.concat(
                         MeasureOrder.names(live, Reason.COMPARED, Reason.NAMED, Reason.EXPECTED), unsimulated)

@@ -1,6 +1,5 @@
 package dev.drydock.report.page;
 
-import dev.drydock.report.wording.LineBreaks;
 import static j2html.TagCreator.body;
 import static j2html.TagCreator.code;
 import static j2html.TagCreator.div;
@@ -20,6 +19,7 @@ import static j2html.TagCreator.thead;
 import static j2html.TagCreator.title;
 import static j2html.TagCreator.tr;
 
+import dev.drydock.report.wording.LineBreaks;
 import j2html.TagCreator;
 import j2html.tags.DomContent;
 import j2html.tags.specialized.DivTag;

@@ -36,7 +36,10 @@ final class Charts {
         for (int i = 0; i < whole.plots().size(); i++) {
             plots.add(new PlotChart(pen, whole, i, width - MARGIN - PlotChart.BORDER));
         }
-        int left = plots.stream().mapToInt(plot -> axisWidth(plot.chart) + plot.namesWidth()).max().orElse(0);
+        int left = plots.stream()
+                .mapToInt(plot -> axisWidth(plot.chart) + plot.namesWidth())
+                .max()
+                .orElse(0);
         List<String> explained = new ArrayList<>(List.of(""));
         for (int i = 0; i < plots.size(); i++) {
             LegendRows legend = new LegendRows(pen, width - 2 * MARGIN);

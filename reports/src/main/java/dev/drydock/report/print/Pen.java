@@ -136,7 +136,8 @@ record Pen(double scale) {
                 graphics.setClip(null);
                 graphics.setColor(INK);
                 graphics.setFont(font(Font.PLAIN, textSize));
-                graphics.drawString(text, (int) x - pixels(gap + width(text, textSize)), (int) y + pixels(textSize / 3));
+                graphics.drawString(
+                        text, (int) x - pixels(gap + width(text, textSize)), (int) y + pixels(textSize / 3));
                 graphics.dispose();
             }
         };

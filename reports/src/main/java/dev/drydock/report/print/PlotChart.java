@@ -136,7 +136,8 @@ final class PlotChart {
 
     /** Returns the pixels that row names need beside the axis. */
     int namesWidth() {
-        return pen.pixels(names.stream().mapToDouble(name -> pen.width(name, TEXT)).reduce(0, Math::max));
+        return pen.pixels(
+                names.stream().mapToDouble(name -> pen.width(name, TEXT)).reduce(0, Math::max));
     }
 
     /** Sets the ranges and ticks, given the width of the vertical axis in pixels. */

@@ -1,7 +1,5 @@
 package dev.drydock.report.servers;
 
-import dev.drydock.report.page.PageFrame;
-import dev.drydock.report.figure.Labels;
 import static j2html.TagCreator.details;
 import static j2html.TagCreator.div;
 import static j2html.TagCreator.each;
@@ -26,7 +24,9 @@ import dev.drydock.record.course.MachineLoads;
 import dev.drydock.record.course.MachineLoads.Period;
 import dev.drydock.report.block.BlockHtml;
 import dev.drydock.report.block.PageSection;
+import dev.drydock.report.figure.Labels;
 import dev.drydock.report.figure.PaperFigure;
+import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.wording.HotMachineWords;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Words;

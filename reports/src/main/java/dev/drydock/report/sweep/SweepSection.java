@@ -1,6 +1,5 @@
 package dev.drydock.report.sweep;
 
-import dev.drydock.report.wording.LineBreaks;
 import static j2html.TagCreator.button;
 import static j2html.TagCreator.div;
 import static j2html.TagCreator.each;
@@ -21,6 +20,7 @@ import dev.drydock.report.figure.PaperFigure;
 import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.text.JsonMap;
 import dev.drydock.report.text.JsonText;
+import dev.drydock.report.wording.LineBreaks;
 import dev.drydock.verdict.MeasureOrder;
 import dev.drydock.verdict.SweptAxis;
 import dev.drydock.verdict.Variants;
@@ -68,7 +68,9 @@ public final class SweepSection {
             for (SweepFigures.Figure figure : all.of(measure)) {
                 PaperFigure paper = figure.paper();
                 Drawn drawn = new Drawn(
-                        figure.view(), paper.name() + ".svg", paper.picture().svg(),
+                        figure.view(),
+                        paper.name() + ".svg",
+                        paper.picture().svg(),
                         LineBreaks.unbroken(paper.caption()));
                 section.figures
                         .computeIfAbsent(measure, some -> new ArrayList<>())

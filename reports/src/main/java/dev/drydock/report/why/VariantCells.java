@@ -1,12 +1,12 @@
 package dev.drydock.report.why;
 
-import dev.drydock.report.figure.Labels;
 import dev.drydock.record.Cell;
 import dev.drydock.record.Column;
 import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.report.figure.Labels;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 

@@ -150,16 +150,18 @@ public final class SettingWords {
             return "the default settings";
         }
         return settings.stream()
-                .map(each -> (settings.size() > 1 && each.values().size() == 2 ? "either " : "") + ListText.of(
-                        IntStream.range(0, each.values().size())
-                                .mapToObj(i -> name(
-                                        each.key(),
-                                        each.values().get(i),
-                                        i == 0
-                                                && (withKeys
-                                                        || isBare(each.values().get(i)))))
-                                .toList(),
-                        "or"))
+                .map(each -> (settings.size() > 1 && each.values().size() == 2 ? "either " : "")
+                        + ListText.of(
+                                IntStream.range(0, each.values().size())
+                                        .mapToObj(i -> name(
+                                                each.key(),
+                                                each.values().get(i),
+                                                i == 0
+                                                        && (withKeys
+                                                                || isBare(each.values()
+                                                                        .get(i)))))
+                                        .toList(),
+                                "or"))
                 .collect(Collectors.joining(" and "));
     }
 

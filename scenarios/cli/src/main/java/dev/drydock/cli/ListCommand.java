@@ -100,8 +100,7 @@ final class ListCommand implements Callable<Integer> {
             arity = "0..*",
             paramLabel = "NAME",
             completionCandidates = Names.Described.class,
-            description =
-                    "Name of the policy to describe when WHAT is 'policy', 'placements' or"
+            description = "Name of the policy to describe when WHAT is 'policy', 'placements' or"
                     + " 'leader-policies'. When you search for scenarios, any extra words are used as search"
                     + " terms.")
     private List<String> more = new ArrayList<>();

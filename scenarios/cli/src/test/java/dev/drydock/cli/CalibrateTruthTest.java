@@ -136,13 +136,14 @@ class CalibrateTruthTest {
                 .containsExactly("work", "latency", "betweenZones");
 
         String trace = "{ trace: { times: %s, works: %s } }"
-                .formatted(IntStream.range(0, 50).mapToObj(i -> 100 * i + "ms").toList(), Collections.nCopies(50, "5ms"));
+                .formatted(
+                        IntStream.range(0, 50).mapToObj(i -> 100 * i + "ms").toList(), Collections.nCopies(50, "5ms"));
         assertThat(check(SERVICE.formatted(trace, "", "speed: 1", "random").replace("work: \n", "\n"), "{}", 0))
                 .containsExactly("latency");
         assertThat(folder.resolve("model2.yaml")).content().contains("because the trace contains");
 
-        String links = GROUP.formatted("raft", "")
-                .replace("jitter", "links: [{ from: n1, to: n2, latency: 2ms }], jitter");
+        String links =
+                GROUP.formatted("raft", "").replace("jitter", "links: [{ from: n1, to: n2, latency: 2ms }], jitter");
         check(links, GROUP_TRUTH.formatted("1ms"), 0);
         assertThat(folder.resolve("model3.yaml")).content().contains("does not apply to network.links");
     }
@@ -156,7 +157,8 @@ class CalibrateTruthTest {
         LiveFiles live = PretendedLiveRun.write(lossy, file("truth", "{}"), folder.resolve("live"), 0);
 
         assertThat(compare(live, file("other", text), "{}").out())
-                .containsIgnoringWhitespaces("off for the share of lost requests and the share of lost requests in web");
+                .containsIgnoringWhitespaces(
+                        "off for the share of lost requests and the share of lost requests in web");
     }
 
     @Test
@@ -192,7 +194,8 @@ class CalibrateTruthTest {
                 .containsIgnoringWhitespaces("? The simulation", "The goodput in web was not compared");
         String reversed = head + api.replace("api", "web") + api.replace("services:\n", "");
         assertThat(compare(live, file("other", reversed), "{}").err()).containsIgnoringWhitespaces("another scenario");
-        assertThat(live.comparison().orElseThrow().variants().getFirst().measures()).isEmpty();
+        assertThat(live.comparison().orElseThrow().variants().getFirst().measures())
+                .isEmpty();
         assertThat(compare(live, file("other", both), "{}").err()).isEmpty();
         for (String owner : List.of("api.", "web.", "")) {
             drydock("compare-live", live.folder().path(), "--tolerance", owner + "sojourn.p50=50%");
@@ -559,7 +562,7 @@ class CalibrateTruthTest {
             case "work" -> Optional.of(scenario.services().get(service).work());
             case "latency" -> scenario.services().get(service).balancer().latency();
             case "betweenZones" -> scenario.services().get(service).balancer().betweenZones();
-                    case "jitter" -> scenario.network().jitter();
+            case "jitter" -> scenario.network().jitter();
             case "sync" -> scenario.nodes().orElseThrow().disk().sync();
             case "perMessage" -> scenario.nodes().orElseThrow().cpu().perMessage();
             case "perRequest" -> scenario.nodes().orElseThrow().cpu().perRequest();

@@ -317,7 +317,8 @@ class BottleneckTest {
                 """);
 
         assertThat(trial.bottlenecks()).singleElement().satisfies(found -> {
-            assertThat(found.load()).isEqualTo("`web` has a load of 200/s; s4 has 25 % of it (50/s) and a capacity of 20/s");
+            assertThat(found.load())
+                    .isEqualTo("`web` has a load of 200/s; s4 has 25 % of it (50/s) and a capacity of 20/s");
             assertThat(found.excess()).isCloseTo((10 + 30) / 200.0, within(1e-9));
         });
     }
@@ -346,8 +347,8 @@ class BottleneckTest {
 
         assertThat(trial.bottlenecks())
                 .singleElement()
-                .satisfies(found ->
-                        assertThat(found.load()).matches("`store` has a load of 1\\d\\d/s from web and a capacity of 100/s"));
+                .satisfies(found -> assertThat(found.load())
+                        .matches("`store` has a load of 1\\d\\d/s from web and a capacity of 100/s"));
     }
 
     @Test

@@ -28,7 +28,8 @@ class OverloadWarningTest {
     @CsvSource({"'', ''", "'caller: { timeout: 1s }', ''", "'', 'caller: { timeout: 1s }'"})
     void namesTheTierWithItsLoadAndItsCapacity(String web, String store) {
         assertThat(warnings(web, store, ""))
-                .containsExactly("services.store is overloaded: `store` has a load of 140/s from web and a capacity of 125/s.");
+                .containsExactly(
+                        "services.store is overloaded: `store` has a load of 140/s from web and a capacity of 125/s.");
     }
 
     @ParameterizedTest

@@ -122,7 +122,8 @@ class ModelFileTest {
                 ScenarioLoader.Loaded stored = LOADER.load(new ScenarioText("run", LOADER.print(loaded)), List.of());
 
                 assertThat(List.of(loaded, stored))
-                        .extracting(each -> each.variants().getFirst().scenario().nodes())
+                        .extracting(
+                                each -> each.variants().getFirst().scenario().nodes())
                         .containsOnly(wanted.nodes());
             }
         }

@@ -1,13 +1,13 @@
 package dev.drydock.scenario;
 
-import dev.drydock.scenario.text.ScenarioFiles;
-import dev.drydock.scenario.run.StoredInputs;
-import dev.drydock.scenario.run.RunInputs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import dev.drydock.scenario.run.RunInputs;
 import dev.drydock.scenario.run.ScenarioRun;
+import dev.drydock.scenario.run.StoredInputs;
+import dev.drydock.scenario.text.ScenarioFiles;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.traffic.RequestDraws;
@@ -87,8 +87,9 @@ class ModelRelationsTest {
             ServiceSpec with = api(variants.get(i));
             ServiceSpec without = api(plain.loaded().variants().get(i));
             assertThat(rate(with)).as(what).isCloseTo(rate(without), withinPercentage(1e-6));
-            keys.forEach(key ->
-                    assertThat(key.value().apply(with)).as(what).isEqualTo(key.value().apply(without)));
+            keys.forEach(key -> assertThat(key.value().apply(with))
+                    .as(what)
+                    .isEqualTo(key.value().apply(without)));
         }
         Path copies = folder.resolve("inputs" + seed);
         RunInputs.of(modelled).copyTo(copies);
@@ -99,7 +100,9 @@ class ModelRelationsTest {
                 new ScenarioText("run", text, inputs.files(ScenarioFiles.beside("run"))),
                 inputs.index().settings().toArray(String[]::new));
         assertThat(stored.loaded().variants()).as("stored " + what).isEqualTo(variants);
-        assertThat(stored.unmodelled().loaded().variants()).as("live " + what).isEqualTo(plain.loaded().variants());
+        assertThat(stored.unmodelled().loaded().variants())
+                .as("live " + what)
+                .isEqualTo(plain.loaded().variants());
     }
 
     private ScenarioRun run(String text, List<String> settings) {

@@ -41,7 +41,8 @@ public record BuildOptions(
 
     /** Warns about folders that the copy of a build lacks. */
     void warnOfFolders(String name, List<Path> jars) {
-        List<String> folders = jars.stream().flatMap(ClassPath::folders).distinct().toList();
+        List<String> folders =
+                jars.stream().flatMap(ClassPath::folders).distinct().toList();
         if (!folders.isEmpty()) {
             notes.accept("warning: " + name + " runs without the folders of its Class-Path ("
                     + String.join(", ", folders) + "). If it needs their files, pack them into a jar.");

@@ -69,8 +69,9 @@ record Checkout(Path top, Git git) {
 
     /** Returns true if sources differ from the last commit. */
     boolean hasChanges() {
-        List<String> tracked =
-                git.need("status", "--porcelain", "--untracked-files=no", "--ignore-submodules=untracked").lines();
+        List<String> tracked = git.need(
+                        "status", "--porcelain", "--untracked-files=no", "--ignore-submodules=untracked")
+                .lines();
         return !tracked.isEmpty() || untracked(top).anyMatch(SOURCE.asMatchPredicate());
     }
 

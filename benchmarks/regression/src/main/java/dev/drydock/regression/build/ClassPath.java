@@ -1,12 +1,12 @@
 package dev.drydock.regression.build;
 
-import java.util.Comparator;
-import java.util.Collections;
 import dev.drydock.protocol.InputException;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -50,7 +50,8 @@ final class ClassPath {
 
     /** Returns the jar that was written last. */
     static Path newest(List<Path> jars) {
-        return Collections.max(jars, Comparator.comparingLong(jar -> jar.toFile().lastModified()));
+        return Collections.max(
+                jars, Comparator.comparingLong(jar -> jar.toFile().lastModified()));
     }
 
     private static void addWithManifest(Path jar, Set<Path> jars) throws IOException {
@@ -68,7 +69,8 @@ final class ClassPath {
     private static List<String> listed(Path jar) throws IOException {
         try (JarFile file = new JarFile(jar.toFile())) {
             Manifest manifest = file.getManifest();
-            String others = manifest == null ? null : manifest.getMainAttributes().getValue(Attributes.Name.CLASS_PATH);
+            String others =
+                    manifest == null ? null : manifest.getMainAttributes().getValue(Attributes.Name.CLASS_PATH);
             return others == null ? List.of() : List.of(others.strip().split("\\s+", -1));
         }
     }

@@ -39,8 +39,8 @@ record SavedBaseline(String name, List<ComparedBenchmark> results) {
         Map<Benchmark, ComparedBenchmark> last = new LinkedHashMap<>();
         contents.results().stream()
                 .filter(result -> result.newBuild().equals(name))
-                .forEach(result -> 
-                        last.merge(result.benchmark(), result, (was, now) -> now.counts().isEmpty() ? was : now));
+                .forEach(result -> last.merge(
+                        result.benchmark(), result, (was, now) -> now.counts().isEmpty() ? was : now));
         return new SavedBaseline(name, List.copyOf(last.values()));
     }
 

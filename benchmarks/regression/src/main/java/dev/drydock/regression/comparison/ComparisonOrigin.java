@@ -1,8 +1,5 @@
 package dev.drydock.regression.comparison;
 
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark;
@@ -12,6 +9,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Builds and machine of a comparison.
@@ -42,7 +42,8 @@ public record ComparisonOrigin(String oldBuild, String newBuild, String machine)
     /** Returns true if a result is known to come from another major version of Java. */
     boolean hasOtherJdkThan(ComparedBenchmark result) {
         return Stream.of(machine, result.machine())
-                        .flatMap(name -> Pattern.compile("JDK \\d+").matcher(name).results())
+                        .flatMap(name ->
+                                Pattern.compile("JDK \\d+").matcher(name).results())
                         .map(MatchResult::group)
                         .distinct()
                         .count()

@@ -1,8 +1,6 @@
 package dev.drydock.regression.comparison;
 
 import dev.drydock.regression.AllocatedBytes;
-import java.util.ArrayList;
-import java.util.List;
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark;
@@ -10,6 +8,8 @@ import dev.drydock.regression.ComparedBenchmark.Count;
 import dev.drydock.regression.Race;
 import dev.drydock.regression.Round;
 import dev.drydock.regression.comparison.BenchmarkOutcome.Compared;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -29,8 +29,13 @@ final class CountMeasurement implements Measurement {
      * @param race with one side, the new build
      * @param saved the result whose new build is now the old one
      */
-    CountMeasurement(Race race, Benchmark benchmark, int number, ComparedBenchmark saved,
-            ComparisonOrigin origin, ComparisonProgress progress) {
+    CountMeasurement(
+            Race race,
+            Benchmark benchmark,
+            int number,
+            ComparedBenchmark saved,
+            ComparisonOrigin origin,
+            ComparisonProgress progress) {
         this.race = race;
         this.benchmark = benchmark;
         this.number = number;

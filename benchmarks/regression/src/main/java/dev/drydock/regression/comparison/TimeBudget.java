@@ -77,7 +77,9 @@ public final class TimeBudget {
         }
         return open.stream()
                 .filter(each -> allows(
-                        each.times().rounds() == 0 ? Math.min(usualSeconds, LEAST_SHARE) : each.times().next()))
+                        each.times().rounds() == 0
+                                ? Math.min(usualSeconds, LEAST_SHARE)
+                                : each.times().next()))
                 .min(Comparator.comparing((Measurement each) -> !each.isSuspect())
                         .thenComparingDouble(each -> each.times().rounds() == 0
                                 ? -1

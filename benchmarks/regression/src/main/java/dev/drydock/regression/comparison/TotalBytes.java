@@ -71,7 +71,8 @@ final class TotalBytes {
         return Optional.of(pairs)
                 .filter(all -> !all.isEmpty() && (lowestChanged || !saved))
                 .map(all -> new Count(of(Pair::before).value(), of(Pair::after).value()))
-                .filter(totals -> isAbove(totals.before(), lowest.before()) || isAbove(totals.after(), lowest.after())
+                .filter(totals -> isAbove(totals.before(), lowest.before())
+                        || isAbove(totals.after(), lowest.after())
                         || (!lowestChanged && differ()));
     }
 

@@ -1,6 +1,5 @@
 package dev.drydock.regression.history;
 
-import java.util.Arrays;
 import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark.Change;
 import dev.drydock.regression.ComparedBenchmark.Count;
@@ -8,6 +7,7 @@ import dev.drydock.regression.history.Curve.Point;
 import dev.drydock.stats.Samples;
 import dev.drydock.stats.Steps;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

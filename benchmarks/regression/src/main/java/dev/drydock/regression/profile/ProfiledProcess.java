@@ -1,9 +1,9 @@
 package dev.drydock.regression.profile;
 
-import java.util.stream.Stream;
 import dev.drydock.regression.ProcessTurn;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A measured process with its recording.

@@ -1,6 +1,5 @@
 package dev.drydock.regression.profile;
 
-import dev.drydock.regression.ProcessTurn;
 import dev.drydock.record.files.FileTree;
 import dev.drydock.regression.AllocatedBytes;
 import dev.drydock.regression.Benchmark;
@@ -9,6 +8,7 @@ import dev.drydock.regression.Build;
 import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.ComparedBenchmark.Count;
+import dev.drydock.regression.ProcessTurn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,7 +75,8 @@ public final class Reasons {
                 .findFirst()
                 .ifPresent(change -> worse.put(ProfiledCost.TIME, work * (1 + change.value())));
         Count bytes = result.counts().get(AllocatedBytes.NAME);
-        if (bytes != null && bytes.after() - bytes.before() >= Math.max(AllocatedBytes.LEAST, MORE_BYTES * bytes.before())) {
+        if (bytes != null
+                && bytes.after() - bytes.before() >= Math.max(AllocatedBytes.LEAST, MORE_BYTES * bytes.before())) {
             worse.put(ProfiledCost.BYTES, bytes.after() / bytes.before());
         }
         return worse;

@@ -219,7 +219,9 @@ class BuildsTest {
                 .extracting(builds -> {
                     repository.notes().clear();
                     builds.current();
-                    return repository.notes().stream().filter(note -> note.startsWith("warning")).count();
+                    return repository.notes().stream()
+                            .filter(note -> note.startsWith("warning"))
+                            .count();
                 })
                 .containsOnly(1L);
     }
@@ -227,7 +229,12 @@ class BuildsTest {
     private Builds withPlugins(Path... jars) {
         return new Builds(
                 new BuildOptions(
-                        repository.folder(), Optional.empty(), Optional.empty(), true, List.of(jars), repository.notes()::add),
+                        repository.folder(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        true,
+                        List.of(jars),
+                        repository.notes()::add),
                 repository.machine());
     }
 

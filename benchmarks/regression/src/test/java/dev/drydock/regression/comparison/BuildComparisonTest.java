@@ -224,7 +224,8 @@ class BuildComparisonTest {
         }
 
         assertThat(run())
-                .allMatch(each -> ((Compared) each).hasWorseCounts() == each.benchmark().name().startsWith("150"));
+                .allMatch(each -> ((Compared) each).hasWorseCounts()
+                        == each.benchmark().name().startsWith("150"));
     }
 
     @Test

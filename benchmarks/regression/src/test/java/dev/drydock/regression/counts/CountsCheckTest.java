@@ -1,6 +1,5 @@
 package dev.drydock.regression.counts;
 
-import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.regression.Benchmark;
@@ -11,6 +10,7 @@ import dev.drydock.regression.counts.CountFinding.Changed;
 import dev.drydock.regression.counts.CountFinding.New;
 import dev.drydock.regression.counts.CountFinding.Same;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -110,7 +110,8 @@ class CountsCheckTest {
 
     @Test
     void newBurstsAreNamedWhateverTheExactBytesDo() {
-        Counts steady = new Counts(accepted(100, 7).of(STEP).orElseThrow().exact(), new TreeSet<>(), OptionalDouble.of(100));
+        Counts steady =
+                new Counts(accepted(100, 7).of(STEP).orElseThrow().exact(), new TreeSet<>(), OptionalDouble.of(100));
         CountsCheck check = new CountsCheck(new AcceptedCounts(25, List.of(new Counted(STEP, steady))), 25, false);
         for (int bytes : new int[] {50, 108, 900}) {
             for (int bursts : new int[] {0, 5000}) {
@@ -126,7 +127,8 @@ class CountsCheckTest {
 
     @Test
     void aProcessWithOtherBytesDoesNotHideAHigherMean() {
-        Counts steady = new Counts(accepted(0, 7).of(STEP).orElseThrow().exact(), new TreeSet<>(), OptionalDouble.of(0));
+        Counts steady =
+                new Counts(accepted(0, 7).of(STEP).orElseThrow().exact(), new TreeSet<>(), OptionalDouble.of(0));
         fork(50, 7);
         for (int i = 0; i < 3; i++) {
             forkWarmingUp(900, 900, 900, 900);

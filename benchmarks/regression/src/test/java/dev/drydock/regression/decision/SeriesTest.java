@@ -61,7 +61,9 @@ class SeriesTest {
                         .toList();
                 Series series = new Series(DecisionRule.of(0.03, 20), true);
 
-                assertThat(IntStream.range(0, 6).mapToObj(i -> series.add(round).deciding()).toList())
+                assertThat(IntStream.range(0, 6)
+                                .mapToObj(i -> series.add(round).deciding())
+                                .toList())
                         .filteredOn(change -> change.verdict() != BuildVerdict.UNCLEAR)
                         .extracting(change -> Math.round(1000 * (1 + change.value())))
                         .containsOnly(Math.round(100 * typical * (9 + rare)));

@@ -1,6 +1,5 @@
 package dev.drydock.regression.history;
 
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
@@ -18,6 +17,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -85,7 +85,8 @@ class GeneratedHistoryTest {
             truth.add(build < 13 ? 1 : 1.3);
             double change = build == 6 ? 0.6 : build == 7 ? -0.3 : truth.getLast() - 1;
             BuildVerdict clear = build < 13 ? BuildVerdict.NO_DIFFERENCE : BuildVerdict.SLOWER;
-            lines.add(line(0, build, build > 1 && build < 8 ? BuildVerdict.UNCLEAR : clear, change + build * 1e-4, 0, 1));
+            lines.add(
+                    line(0, build, build > 1 && build < 8 ? BuildVerdict.UNCLEAR : clear, change + build * 1e-4, 0, 1));
         }
         planted.add("13");
         assertTrueSteps("six unclear results");

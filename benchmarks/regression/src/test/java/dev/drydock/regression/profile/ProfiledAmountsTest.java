@@ -24,8 +24,8 @@ class ProfiledAmountsTest {
     }
 
     private static Map<ProfiledCost, Double> worse(String counts) {
-        return Reasons.worse(ResultJson.read(
-                ("{'benchmark':'a','old':'a','new':'b','verdict':'slower','change':0.1," + counts + "}")
+        return Reasons.worse(
+                ResultJson.read(("{'benchmark':'a','old':'a','new':'b','verdict':'slower','change':0.1," + counts + "}")
                         .replace('\'', '"')));
     }
 
@@ -42,7 +42,8 @@ class ProfiledAmountsTest {
         Attribution attribution = new Attribution(KnownCode.around("a", Set.of()));
 
         assertThat(process.perOperation(ProfiledCost.BYTES)).isEqualTo(100);
-        assertThat(process.profile(ProfiledCost.BYTES, attribution, 100).samples()).isEqualTo(10);
+        assertThat(process.profile(ProfiledCost.BYTES, attribution, 100).samples())
+                .isEqualTo(10);
     }
 
     @Test

@@ -29,8 +29,7 @@ final class BenchAnswerOptions {
             names = "--budget",
             paramLabel = "TIME",
             converter = DurationConverter.class,
-            description =
-                    "Approximate time limit, such as 20m. The limit includes build time. Drydock spends the"
+            description = "Approximate time limit, such as 20m. The limit includes build time. Drydock spends the"
                     + " available time on benchmarks that have no clear result yet, starting with suspected"
                     + " slowdowns.")
     private Duration budget;
@@ -53,8 +52,8 @@ final class BenchAnswerOptions {
 
     @Option(
             names = "--no-profile",
-            description = "Do not run the profiler to find the cause of a slowdown. Profiling takes about a"
-                    + " minute.")
+            description =
+                    "Do not run the profiler to find the cause of a slowdown. Profiling takes about a" + " minute.")
     private boolean withoutProfile;
 
     double margin() {

@@ -106,8 +106,7 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--build",
             paramLabel = "COMMAND",
-            description =
-                    "Shell command that builds a checkout. By default, the command is chosen based on"
+            description = "Shell command that builds a checkout. By default, the command is chosen based on"
                     + " whether the checkout contains pom.xml, mvnw or gradlew.")
     private String build;
 

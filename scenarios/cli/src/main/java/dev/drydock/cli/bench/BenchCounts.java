@@ -1,6 +1,5 @@
 package dev.drydock.cli.bench;
 
-import java.util.function.Predicate;
 import static java.util.function.Predicate.not;
 
 import dev.drydock.cli.given.ScenarioOptions;
@@ -34,6 +33,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -189,7 +189,8 @@ final class BenchCounts {
             Build build, BenchmarkJava java, List<String> patterns, CountsCheck check, Path log) {
         List<Counted> methods = methods();
         text.labels(methods.stream().map(Counted::benchmark).toList());
-        if (BenchPatterns.mismatch(patterns, List.of(build)).isPresent() && !removed(List.of()).isEmpty()) {
+        if (BenchPatterns.mismatch(patterns, List.of(build)).isPresent()
+                && !removed(List.of()).isEmpty()) {
             return List.of();
         }
         Function<List<String>, JmhRace> start = length -> {
@@ -230,7 +231,9 @@ final class BenchCounts {
                 || methods().stream()
                         .map(Counted::benchmark)
                         .noneMatch(each -> each.name().equals(benchmark.name())
-                                && each.params().keySet().equals(benchmark.params().keySet()));
+                                && each.params()
+                                        .keySet()
+                                        .equals(benchmark.params().keySet()));
     }
 
     /** Returns the selected methods of the file that are not there. With -p, those may still exist. */

@@ -1,6 +1,5 @@
 package dev.drydock.cli.bench;
 
-import java.util.stream.Collectors;
 import dev.drydock.cli.terminal.Exit;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.CommandLineText;
@@ -23,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Report on exact counts: one sentence for each benchmark whose counts differ, and how to accept the new ones. */
 final class BenchCountsText {

@@ -1,7 +1,5 @@
 package dev.drydock.cli.bench;
 
-import java.util.Optional;
-import java.util.function.Predicate;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.protocol.text.ListText;
@@ -13,8 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;

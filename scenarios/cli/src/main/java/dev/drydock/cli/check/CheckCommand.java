@@ -141,8 +141,7 @@ public final class CheckCommand implements Callable<Integer>, StopsImmediately {
 
     @Option(
             names = "--ignore-missing-keys",
-            description =
-                    "Ignore operations that failed because the key did not exist, as Knossos does. By"
+            description = "Ignore operations that failed because the key did not exist, as Knossos does. By"
                     + " default, these operations are treated as reads that returned 'nil'.")
     private boolean ignoreMissingKeys;
 
@@ -156,8 +155,7 @@ public final class CheckCommand implements Callable<Integer>, StopsImmediately {
     @Option(
             names = "--html",
             paramLabel = "FILE",
-            description =
-                    "Also write an HTML timeline of all client operations and faults. For transactions, the"
+            description = "Also write an HTML timeline of all client operations and faults. For transactions, the"
                     + " page includes a diagram of each anomaly.")
     private Path page;
 

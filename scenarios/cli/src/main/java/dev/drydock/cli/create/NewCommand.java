@@ -60,9 +60,11 @@ public final class NewCommand implements Callable<Integer> {
                     + " name in scenario files. To create a lab, specify 'raft' or 'broadcast'.")
     private String name;
 
-    @Option(names = "--package", paramLabel = "PACKAGE", description =
-                    "Java package for the generated code. Default: the NAME argument with its hyphens"
-                    + " removed.")
+    @Option(
+            names = "--package",
+            paramLabel = "PACKAGE",
+            description =
+                    "Java package for the generated code. Default: the NAME argument with its hyphens" + " removed.")
     private String ofPackage;
 
     @Option(names = "--out", paramLabel = "DIR", description = "Folder to create. Defaults to the value of NAME.")

@@ -61,8 +61,8 @@ final class BoundOptions {
     @Option(
             names = "--slow-disks",
             negatable = true,
-            description = "Make each disk write a separate step, so that a node can crash before the write"
-                    + " completes.")
+            description =
+                    "Make each disk write a separate step, so that a node can crash before the write" + " completes.")
     private Boolean slowDisks;
 
     @Option(
@@ -71,12 +71,16 @@ final class BoundOptions {
             description = "Maximum number of crashes that truncate a node's journal.")
     private String corruptions;
 
-    @Option(names = "--duplicates", paramLabel = "N", description =
-                    "Maximum number of duplicated messages. Use 'any' for no limit.")
+    @Option(
+            names = "--duplicates",
+            paramLabel = "N",
+            description = "Maximum number of duplicated messages. Use 'any' for no limit.")
     private String duplicates;
 
-    @Option(names = "--retries", paramLabel = "N", description =
-                    "Maximum number of client retries. Use 'any' for no limit.")
+    @Option(
+            names = "--retries",
+            paramLabel = "N",
+            description = "Maximum number of client retries. Use 'any' for no limit.")
     private String retries;
 
     @Option(
@@ -117,8 +121,7 @@ final class BoundOptions {
     @Option(
             names = "--prune",
             negatable = true,
-            description =
-                    "Discard messages that can no longer have any effect. Enabled by default for every"
+            description = "Discard messages that can no longer have any effect. Enabled by default for every"
                     + " protocol except 'two-phase-commit'.")
     private Boolean prune;
 
@@ -131,8 +134,8 @@ final class BoundOptions {
     @Option(
             names = "--skip-idle-deliveries",
             negatable = true,
-            description = "Skip message deliveries that would have no effect. Default: on, unless --no-prune is"
-                    + " given.")
+            description =
+                    "Skip message deliveries that would have no effect. Default: on, unless --no-prune is" + " given.")
     private Boolean skipIdleDeliveries;
 
     @Option(

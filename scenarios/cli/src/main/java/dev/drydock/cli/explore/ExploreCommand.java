@@ -103,8 +103,8 @@ public final class ExploreCommand implements Callable<Integer> {
             index = "0",
             paramLabel = "PROTOCOL",
             completionCandidates = Names.Searchable.class,
-            description = "Name of a built-in or plug-in protocol. To try a small example, use"
-                    + " 'two-phase-commit'.")
+            description =
+                    "Name of a built-in or plug-in protocol. To try a small example, use" + " 'two-phase-commit'.")
     private String protocol;
 
     @Parameters(
@@ -167,8 +167,7 @@ public final class ExploreCommand implements Callable<Integer> {
     @Option(
             names = "--schedules",
             paramLabel = "N",
-            description =
-                    "Number of schedules to try with --random or --stress. The default is 20000 for a"
+            description = "Number of schedules to try with --random or --stress. The default is 20000 for a"
                     + " protocol, 500 for an external library and 20 for an external program. If you set"
                     + " --time instead, the search continues until the time limit is reached.")
     private Long schedules;

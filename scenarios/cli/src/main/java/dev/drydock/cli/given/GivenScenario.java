@@ -1,9 +1,9 @@
 package dev.drydock.cli.given;
 
-import dev.drydock.record.SearchRecord;
 import dev.drydock.imports.Importer;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.SearchRecord;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.load.PresetFit;
 import dev.drydock.scenario.load.ScenarioLoader;
@@ -157,7 +157,8 @@ public record GivenScenario(Path file, ScenarioText source, ScenarioText text, O
             ScenarioFiles files = run.get().inputs().filesOnDemand(ScenarioFiles.beside(file.toString()));
             ScenarioText source = new ScenarioText(file.toString(), record.source(), files);
             // Only the resolved scenario of a search has the points that it tried.
-            boolean fromSource = record.search() == null && run.get().inputs().index().fromSource();
+            boolean fromSource =
+                    record.search() == null && run.get().inputs().index().fromSource();
             return new GivenScenario(
                     file, source, fromSource ? source : new ScenarioText(source.name(), record.scenario(), files), run);
         }

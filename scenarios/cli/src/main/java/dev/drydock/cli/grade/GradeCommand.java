@@ -90,8 +90,10 @@ public final class GradeCommand implements Callable<Integer> {
                     + " that contains all submissions. Default: the current folder.")
     private Path folder = Path.of(".");
 
-    @Option(names = "--points", paramLabel = "FILE", description =
-                    "Rubric file. Default: points.yaml in the submission folder.")
+    @Option(
+            names = "--points",
+            paramLabel = "FILE",
+            description = "Rubric file. Default: points.yaml in the submission folder.")
     private Path pointsFile;
 
     @Option(

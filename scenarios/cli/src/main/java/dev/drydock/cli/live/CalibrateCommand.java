@@ -1,6 +1,5 @@
 package dev.drydock.cli.live;
 
-import dev.drydock.record.Circumstance;
 import dev.drydock.cli.given.GivenRun;
 import dev.drydock.cli.given.RecordedScenario;
 import dev.drydock.cli.output.OutputFile;
@@ -13,6 +12,7 @@ import dev.drydock.live.calibration.GroupCalibration;
 import dev.drydock.live.calibration.ModelText;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.Circumstance;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;

@@ -44,15 +44,14 @@ final class FleetOptions {
     @Option(
             names = "--cpus",
             paramLabel = "N",
-            description = "CPU limit per container in cores, or 0 for no limit; overrides the value in the"
-                    + " scenario.")
+            description =
+                    "CPU limit per container in cores, or 0 for no limit; overrides the value in the" + " scenario.")
     private Double processors;
 
     @Option(
             names = "--memory",
             paramLabel = "MIB",
-            description =
-                    "Memory limit per container in MiB; overrides the value in the scenario. Half of this"
+            description = "Memory limit per container in MiB; overrides the value in the scenario. Half of this"
                     + " memory is used for the Java heap.")
     private Integer memoryMebibytes;
 

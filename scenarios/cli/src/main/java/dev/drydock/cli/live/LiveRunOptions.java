@@ -86,8 +86,8 @@ final class LiveRunOptions {
             negatable = true,
             defaultValue = "true",
             fallbackValue = "true",
-            description = "After each trial, kill all nodes at once, restart them and read back every key."
-                    + " Default: on.")
+            description =
+                    "After each trial, kill all nodes at once, restart them and read back every key." + " Default: on.")
     private boolean proof;
 
     void check() {

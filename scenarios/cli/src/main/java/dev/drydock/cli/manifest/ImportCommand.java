@@ -80,8 +80,7 @@ public final class ImportCommand implements Callable<Integer> {
     @Option(
             names = "--join",
             paramLabel = "SERVICE=NAME",
-            description =
-                    "Specify which measurements belong to a service; may be repeated. NAME is either a"
+            description = "Specify which measurements belong to a service; may be repeated. NAME is either a"
                     + " latency file or the name of the service in the traces. By default, services with"
                     + " similar names are matched automatically.")
     private List<String> joins = new ArrayList<>();
@@ -96,8 +95,8 @@ public final class ImportCommand implements Callable<Integer> {
             names = "--only",
             paramLabel = "SERVICE",
             split = ",",
-            description = "Import only the specified services and any services connected to them in the call"
-                    + " graph.")
+            description =
+                    "Import only the specified services and any services connected to them in the call" + " graph.")
     private List<String> only = new ArrayList<>();
 
     @Option(names = "--json", description = "Print the result as JSON.")

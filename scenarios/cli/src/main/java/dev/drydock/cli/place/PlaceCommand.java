@@ -88,8 +88,7 @@ public final class PlaceCommand implements Callable<Integer>, StopsImmediately {
     @Option(
             names = "--machines",
             paramLabel = "KEYS",
-            description =
-                    "Number of machines and their properties, such as 10,cpu=4,memory=8GiB. By default, the"
+            description = "Number of machines and their properties, such as 10,cpu=4,memory=8GiB. By default, the"
                     + " machines are read from the input files. If the files define no machines, Drydock"
                     + " assumes three machines with 4 cores and 16 GiB each.")
     private String machines;
@@ -98,8 +97,7 @@ public final class PlaceCommand implements Callable<Integer>, StopsImmediately {
             names = "--policy",
             completionCandidates = Names.Placements.class,
             paramLabel = "LIST",
-            description =
-                    "Placement policies to use, such as 'best-fit,first-fit{decreasing: true},swarm'. By"
+            description = "Placement policies to use, such as 'best-fit,first-fit{decreasing: true},swarm'. By"
                     + " default, all policies are used unless the scenario specifies a policy.")
     private String policies;
 
@@ -112,8 +110,7 @@ public final class PlaceCommand implements Callable<Integer>, StopsImmediately {
 
     @Option(
             names = "--explain",
-            description =
-                    "Explain each placement decision in a table. The table gives each machine's score, or"
+            description = "Explain each placement decision in a table. The table gives each machine's score, or"
                     + " the reason it was rejected.")
     private boolean explain;
 
@@ -134,16 +131,14 @@ public final class PlaceCommand implements Callable<Integer>, StopsImmediately {
     @Option(
             names = "--trials",
             paramLabel = "N",
-            description =
-                    "Number of crashes that --blast simulates for each machine, rack, zone and region"
+            description = "Number of crashes that --blast simulates for each machine, rack, zone and region"
                     + " (default: 10). Use 0 to skip the simulation. With --live, this option sets the number"
                     + " of real runs (default: 3).")
     private Integer givenTrials;
 
     @Option(
             names = "--live",
-            description =
-                    "Also apply the manifests to a private Kubernetes control plane with fake nodes. The"
+            description = "Also apply the manifests to a private Kubernetes control plane with fake nodes. The"
                     + " actual placement is then compared with the prediction.")
     private boolean live;
 

@@ -49,10 +49,7 @@ import picocli.CommandLine.Spec;
                     + " that students' scripts meet the goals of a story. The same option can also run saved"
                     + " counterexamples as regression tests."
         },
-        exitCodeList = {
-            "0:success",
-            "1:--check found an unmet goal, a broken chapter or a failing regression script"
-        },
+        exitCodeList = {"0:success", "1:--check found an unmet goal, a broken chapter or a failing regression script"},
         footer = {
             "  # start a three-node Raft group",
             "  drydock play raft",

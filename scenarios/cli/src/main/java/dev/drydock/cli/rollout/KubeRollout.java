@@ -29,7 +29,10 @@ record KubeRollout(boolean live, boolean json, CommandLine command) {
         interruption.exiting(live ? "Stopping: removing the control plane ..." : "Stopped.");
         ChangeResult result = live ? change.perform(deployed, text -> Console.note(command, text)) : change.predict();
         command.getOut()
-                .append(json ? JsonTree.text(result) + "\n" : new ChangeAnswer(result).render(change.drainedNode(), Console.style(command)))
+                .append(
+                        json
+                                ? JsonTree.text(result) + "\n"
+                                : new ChangeAnswer(result).render(change.drainedNode(), Console.style(command)))
                 .flush();
         return result.succeeds() ? Exit.OK : Exit.FAILED;
     }

@@ -112,8 +112,7 @@ public final class RolloutCommand implements Callable<Integer> {
     @Option(
             names = "--from",
             paramLabel = "FILE",
-            description =
-                    "File that describes the current deployment; may be repeated. When you use this option,"
+            description = "File that describes the current deployment; may be repeated. When you use this option,"
                     + " pass the new files as positional arguments.")
     private List<Path> from = new ArrayList<>();
 
@@ -127,8 +126,7 @@ public final class RolloutCommand implements Callable<Integer> {
     @Option(
             names = "--now",
             paramLabel = "KEY: VALUE",
-            description =
-                    "Set a property of the running version; may be repeated. You can use any key that is"
+            description = "Set a property of the running version; may be repeated. You can use any key that is"
                     + " valid in a scenario's 'nodes.containers' section.")
     private List<String> now = new ArrayList<>();
 
@@ -153,8 +151,7 @@ public final class RolloutCommand implements Callable<Integer> {
     @Option(
             names = "--machines",
             paramLabel = "KEYS",
-            description =
-                    "Number of machines, optionally followed by their properties. Example:"
+            description = "Number of machines, optionally followed by their properties. Example:"
                     + " '5,cpu=8,labels={disktype=ssd}'. By default, the machines are taken from the Node"
                     + " objects in the manifests. If there are no Node objects, Drydock assumes three machines"
                     + " with 4 cores and 16 GiB each. When you use --live with Compose files, the Docker host"
@@ -170,8 +167,7 @@ public final class RolloutCommand implements Callable<Integer> {
     @Option(
             names = "--for",
             paramLabel = "TIME",
-            description =
-                    "Length of the simulation. The update starts 2 minutes into the simulation. By default,"
+            description = "Length of the simulation. The update starts 2 minutes into the simulation. By default,"
                     + " the simulation covers 30 minutes and is extended if the outcome is not yet known. With"
                     + " --live, this option also limits how long Drydock waits for Kubernetes.")
     private String duration;

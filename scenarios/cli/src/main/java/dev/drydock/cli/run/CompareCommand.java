@@ -89,8 +89,8 @@ public final class CompareCommand implements Callable<Integer> {
             names = "--policies",
             completionCandidates = Names.Policies.class,
             paramLabel = "LIST",
-            description = "Policies to compare, such as 'random,power-of-d{d: 3}'; overrides the value in the"
-                    + " scenario.")
+            description =
+                    "Policies to compare, such as 'random,power-of-d{d: 3}'; overrides the value in the" + " scenario.")
     private String policies;
 
     @Option(
@@ -113,8 +113,7 @@ public final class CompareCommand implements Callable<Integer> {
     @Option(
             names = "--by",
             paramLabel = "KEY",
-            description =
-                    "Scenario setting that distinguishes the variants being compared, such as"
+            description = "Scenario setting that distinguishes the variants being compared, such as"
                     + " 'nodes.group.protocol'. To rank the policies of a service, specify the service name."
                     + " By default, Drydock ranks policies if the scenario has more than one, and ranks"
                     + " protocols otherwise.")
@@ -122,8 +121,8 @@ public final class CompareCommand implements Callable<Integer> {
 
     @Option(
             names = "--no-references",
-            description = "Do not add the reference policies ('random', 'clairvoyant' or 'none') to the"
-                    + " comparison.")
+            description =
+                    "Do not add the reference policies ('random', 'clairvoyant' or 'none') to the" + " comparison.")
     private boolean withoutReferences;
 
     @Mixin

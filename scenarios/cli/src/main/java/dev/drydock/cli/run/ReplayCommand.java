@@ -73,8 +73,7 @@ public final class ReplayCommand implements Callable<Integer> {
     @Option(
             names = "--show-shard",
             paramLabel = "N",
-            description =
-                    "Shard to trace, if the scenario sets 'nodes.group.shards'. Default: the shard that"
+            description = "Shard to trace, if the scenario sets 'nodes.group.shards'. Default: the shard that"
                     + " failed, or shard 1 if none failed.")
     private Integer shard;
 

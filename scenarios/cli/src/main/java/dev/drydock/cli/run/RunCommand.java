@@ -18,10 +18,8 @@ import picocli.CommandLine.Spec;
                     + " results and an HTML report are saved to a folder."
         },
         exitCodeList = {
-            "0:success; all expectations were met, or --find located a threshold for every"
-                    + " condition",
-            "1:an expectation, an invariant or a check failed, or --find could not locate a"
-                    + " threshold",
+            "0:success; all expectations were met, or --find located a threshold for every" + " condition",
+            "1:an expectation, an invariant or a check failed, or --find could not locate a" + " threshold",
             Exit.STOPPED
         },
         footer = {

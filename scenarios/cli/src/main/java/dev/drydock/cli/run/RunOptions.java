@@ -69,8 +69,7 @@ final class RunOptions {
             paramLabel = "TIME",
             defaultValue = "3m",
             converter = DurationConverter.class,
-            description =
-                    "Time limit for reducing a failed trial to a short counterexample. Use '0s' to skip"
+            description = "Time limit for reducing a failed trial to a short counterexample. Use '0s' to skip"
                     + " this step. Default: 3m.")
     Duration storyTime;
 

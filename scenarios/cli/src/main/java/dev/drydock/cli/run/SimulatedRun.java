@@ -1,9 +1,5 @@
 package dev.drydock.cli.run;
 
-import dev.drydock.scenario.run.PolicyList;
-import dev.drydock.scenario.text.Mistakes;
-import dev.drydock.scenario.text.Mistake;
-import dev.drydock.scenario.text.Setting;
 import dev.drydock.cli.given.GivenOptions;
 import dev.drydock.cli.given.GivenRun;
 import dev.drydock.cli.given.GivenScenario;
@@ -22,6 +18,7 @@ import dev.drydock.record.monitor.Monitoring;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
+import dev.drydock.scenario.run.PolicyList;
 import dev.drydock.scenario.run.RunIdentity;
 import dev.drydock.scenario.run.Runner;
 import dev.drydock.scenario.run.ScenarioRun;
@@ -30,6 +27,9 @@ import dev.drydock.scenario.run.StoppedTrial;
 import dev.drydock.scenario.run.TrialEngine;
 import dev.drydock.scenario.run.TrialException;
 import dev.drydock.scenario.search.BoundarySearch;
+import dev.drydock.scenario.text.Mistake;
+import dev.drydock.scenario.text.Mistakes;
+import dev.drydock.scenario.text.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -75,7 +75,8 @@ final class SimulatedRun {
                     .filter(path -> policies != null && path.matches("services\\.[\\w-]+"))
                     .findFirst()
                     .orElseThrow(() -> wrong);
-            List<String> all = PolicyList.of(policies, protocols.policiesAndBrokers().keySet());
+            List<String> all =
+                    PolicyList.of(policies, protocols.policiesAndBrokers().keySet());
             settings.add(Setting.parse("--policies " + policies, service + ".balancer.policy=" + all));
             return given.toRun(settings, protocols);
         }

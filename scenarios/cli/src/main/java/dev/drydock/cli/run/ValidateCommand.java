@@ -37,8 +37,7 @@ import picocli.CommandLine.Spec;
         header = "Check scenario files without running them.",
         description = {
             "",
-            "Reports all errors with their line and column numbers. Also warns about settings that"
-                    + " have no effect."
+            "Reports all errors with their line and column numbers. Also warns about settings that" + " have no effect."
         },
         exitCodeList = {"0:every file is valid"},
         footer = {

@@ -1,9 +1,9 @@
 package dev.drydock.cli.bench;
 
-import dev.drydock.cli.terminal.Interruption;
-import dev.drydock.cli.terminal.Exit;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drydock.cli.terminal.Exit;
+import dev.drydock.cli.terminal.Interruption;
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.BrokenBenchmark;
 import dev.drydock.regression.ComparedBenchmark;
@@ -111,7 +111,9 @@ class GeneratedCountsTest {
             assertThat(partial.of(failed.benchmark())).isEqualTo(file.of(failed.benchmark()));
         } else {
             assertThat(partial.of(failed.benchmark()).orElseThrow().exact()).doesNotContainKey("bytes");
-            assertThat(check(partial, now, jdk)).as("bytes that were never accepted").isEqualTo(Exit.FAILED);
+            assertThat(check(partial, now, jdk))
+                    .as("bytes that were never accepted")
+                    .isEqualTo(Exit.FAILED);
         }
         assertThat(accept(partial, now, jdk)).isEqualTo(next);
         partial.write(folder.resolve("counts.json"));
@@ -129,8 +131,11 @@ class GeneratedCountsTest {
         int status = expected(old, now, jdk);
 
         assertThat(against(saved, now, jdk, Shard.ALL, false)).isEqualTo(status);
-        assertThat(against(saved.reversed(), now.reversed(), jdk, Shard.ALL, false)).isEqualTo(status);
-        assertThat(against(saved, now, jdk, Shard.ALL, true)).as("no time was checked").isEqualTo(Exit.FAILED);
+        assertThat(against(saved.reversed(), now.reversed(), jdk, Shard.ALL, false))
+                .isEqualTo(status);
+        assertThat(against(saved, now, jdk, Shard.ALL, true))
+                .as("no time was checked")
+                .isEqualTo(Exit.FAILED);
         List<Code> added = List.of(new Code("New.a", 0, 1, false));
         List<Integer> shards = new ArrayList<>();
         for (Shard shard : List.of(new Shard(1, 2), new Shard(2, 2))) {
@@ -223,7 +228,8 @@ class GeneratedCountsTest {
             assertThat(text.contains("bytes: not checked"))
                     .isEqualTo(jdk != JDK && !comparison.benchmarks().isEmpty());
             if (json) {
-                List<ComparedBenchmark> lines = out.toString().lines().map(ResultJson::read).toList();
+                List<ComparedBenchmark> lines =
+                        out.toString().lines().map(ResultJson::read).toList();
                 assertThat(lines).hasSameSizeAs(comparison.benchmarks());
                 boolean worse = lines.stream()
                         .flatMap(line -> line.counts().values().stream())

@@ -90,7 +90,7 @@ class PlayCommandTest {
         assertThat(run.out().replace('\n', ' '))
                 .contains(
                         "At 2.0 s in trial 1, n1",
-                                                "the violation does not imply a protocol bug",
+                        "the violation does not imply a protocol bug",
                         "A disk in it loses writes");
         assertThat(story).content().contains(step);
         assertThat(play("", story).err()).isEmpty();
@@ -308,7 +308,8 @@ class PlayCommandTest {
                                 + ", line 2: $ strat: there is no command 'strat'; did you mean 'start'?\n"));
         assertThat(play("", "--script", "group 3; strat").err())
                 .isEqualTo("drydock: --script, command 2: strat: there is no command 'strat'; did you mean 'start'?\n");
-        assertThat(play("deliver\n", "raft").err()).isEqualTo("drydock: line 1: deliver: no message is in flight; fire a timer with 'next-timer'\n");
+        assertThat(play("deliver\n", "raft").err())
+                .isEqualTo("drydock: line 1: deliver: no message is in flight; fire a timer with 'next-timer'\n");
     }
 
     @ParameterizedTest

@@ -61,8 +61,7 @@ class KubeRolloutTest {
 
     @Test
     void trialsThatDrainAnEmptyMachineAreExplained() throws IOException {
-        assertThat(rollout(4, "--drain=m1", "--machines=12").out())
-                .contains("In 2 trials, m1 had no pods to evict");
+        assertThat(rollout(4, "--drain=m1", "--machines=12").out()).contains("In 2 trials, m1 had no pods to evict");
         assertThat(rollout(3, "--drain=m1").out()).doesNotContain("no pods to evict");
     }
 

@@ -76,8 +76,7 @@ class RolloutCuresTest {
     @Test
     void theTableShowsTheMeanThatACureQuotesAndTheWorstTrial() throws IOException {
         Path file = Files.writeString(
-                folder.resolve("api.yaml"),
-                FULL + "  strategy: { rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } }");
+                folder.resolve("api.yaml"), FULL + "  strategy: { rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } }");
         assertThat(text(Done.drydock("rollout", file, "--update=api", "--for=4m")))
                 .containsPattern("[456]\\d(\\.\\d)? % \\(worst 33.3 %\\)");
     }

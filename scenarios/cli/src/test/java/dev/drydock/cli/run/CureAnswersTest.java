@@ -32,7 +32,7 @@ class CureAnswersTest {
                 """);
 
         assertThat(run.cause().key()).isEqualTo("balancer.policy");
-        assertThat(run.why()).containsPattern("With `jsq`, the time spent this way was .*, down from");
+        assertThat(run.why()).containsPattern("With `jsq`, that time was .*, down from");
     }
 
     /** The crash and the return each cause one rebalance. */
@@ -62,7 +62,7 @@ class CureAnswersTest {
                 """);
 
         assertThat(run.answer()).contains("the slowest consumer gets 33");
-        assertThat(run.why()).contains("speeds differ 2.5-fold");
+        assertThat(run.why()).contains("speeds differed 2.5-fold");
     }
 
     @Test

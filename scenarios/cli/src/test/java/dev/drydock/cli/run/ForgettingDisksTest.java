@@ -30,7 +30,8 @@ class ForgettingDisksTest {
         Answered run = run("{ at: 1s, crash: follower, wipe: true, for: 100ms }");
 
         assertThat(run.answer())
-                .containsPattern("At 1.0 s in trial 1, n\\d lost its whole disk, and a member ended \\d+ entries behind");
+                .containsPattern(
+                        "At 1.0 s in trial 1, n\\d lost its whole disk, and a member ended \\d+ entries behind");
         assertThat(run.mean("messagesPerOperation")).isLessThan(10);
     }
 

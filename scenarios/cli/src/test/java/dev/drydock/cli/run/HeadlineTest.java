@@ -181,7 +181,8 @@ class HeadlineTest {
                         + service("300/s", servers + "balancer: { policy: [random, round-robin] }"));
 
         assertThat(swept.answer())
-                .endsWith("s1 has 50 % of it (150/s) and a capacity of 100/s. The system never reached a steady state.");
+                .endsWith(
+                        "s1 has 50 % of it (150/s) and a capacity of 100/s. The system never reached a steady state.");
         assertThat(swept.text()).contains("each 2 trials of 5 s to 10 s", " s ↑");
         assertThat(compared.answer()).contains("never reached a steady state").doesNotContain("lowest");
         assertThat(compared.text()).doesNotContain("p = ", "1 ★");
@@ -257,7 +258,9 @@ class HeadlineTest {
                 .startsWith("The p99 write latency was 20.0 ms with `latency: 5ms` and 200 ms with `latency: 50ms`.");
         assertThat(run.cause().key()).isEqualTo("network.latency");
         assertThat(run.why())
-                .contains("`maxPending` made no difference to the p99 write latency.", "With `latency: 5ms`, the time spent this way was 10.0 ms, down from ");
+                .contains(
+                        "`maxPending` made no difference to the p99 write latency.",
+                        "With `latency: 5ms`, that time was 10.0 ms, down from ");
     }
 
     @Test
@@ -524,7 +527,9 @@ class HeadlineTest {
 
         assertThat(run.cause().variants()).containsExactly(run.run().variants().getLast());
         assertThat(run.answer() + Answer.to(run.run(), Optional.empty()).notices())
-                .containsOnlyOnce("timeout: 2s").containsOnlyOnce("timeout: 4s").contains("With `timeout: 4s`, most of the outage was spent waiting for clients to try another node");
+                .containsOnlyOnce("timeout: 2s")
+                .containsOnlyOnce("timeout: 4s")
+                .contains("With `timeout: 4s`, most of the outage was spent waiting for clients to try another node");
         assertThat(run.cause().key()).isEqualTo("workload.timeout");
     }
 

@@ -232,8 +232,7 @@ public record RecordForm<R>(
                 .anyMatch(written -> Nearest.to(written, names()).equals(Optional.of(name)));
     }
 
-    private <T> boolean read(
-            YamlValue map, Optional<YamlValue> entry, Key<?, T> key, Map<String, Object> values) {
+    private <T> boolean read(YamlValue map, Optional<YamlValue> entry, Key<?, T> key, Map<String, Object> values) {
         if (entry.isPresent()) {
             if (entry.get().isNothing() && !key.form().acceptsNothing()) {
                 map.mistakeAtKey(

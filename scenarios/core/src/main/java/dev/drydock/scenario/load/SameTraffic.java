@@ -1,16 +1,16 @@
 package dev.drydock.scenario.load;
 
-import java.util.function.UnaryOperator;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import dev.drydock.scenario.form.Forms;
-import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.Scenario;
+import dev.drydock.scenario.Variant;
+import dev.drydock.scenario.form.Forms;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.spec.TrafficSpec;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Keeps the arrival rate when a model replaces parts of a scenario: a load of 70 % refers to the servers as the

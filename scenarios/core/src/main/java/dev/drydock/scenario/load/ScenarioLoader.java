@@ -148,7 +148,9 @@ public final class ScenarioLoader {
         found.complain();
         checkPlaces(scenario, variants, document);
         List<Remark> remarks = new ArrayList<>(found.all(document, variants));
-scenario.figures().flatMap(figures -> checkFigures(figures, variants, settings, document)).ifPresent(remarks::add);
+        scenario.figures()
+                .flatMap(figures -> checkFigures(figures, variants, settings, document))
+                .ifPresent(remarks::add);
         if (document.isModelled() && scenario.equals(read(text.unmodelled(base.settings()), text, base.settings()))) {
             remarks.add(Remark.withoutEffect(
                     "model",
@@ -191,11 +193,11 @@ scenario.figures().flatMap(figures -> checkFigures(figures, variants, settings, 
      * Accepts what compare and --find can add to the sweep. A file may keep the names of values that were taken out of its
      * sweep, as the scenario of a stored run does.
      */
-    private Optional<Remark> checkFigures(FigureOptions figures, List<Variant> variants, List<Setting> settings, Document document)
-            throws Mistakes {
+    private Optional<Remark> checkFigures(
+            FigureOptions figures, List<Variant> variants, List<Setting> settings, Document document) throws Mistakes {
         boolean resweeps = settings.stream().anyMatch(setting -> (setting.path() + ".").startsWith("sweep."));
         List<String> unused = new ArrayList<>();
-new FigureCheck(
+        new FigureCheck(
                         protocols.measures().all().stream().map(Measure::name).toList(),
                         protocols.measures()::named,
                         variants.stream().map(Variant::settings).toList())
@@ -207,9 +209,15 @@ new FigureCheck(
                                 || protocols.policies().containsKey(value)
                                 || protocols.leaderPolicies().containsKey(value)
                                 || protocols.inScenarios().containsKey(value)
- || (settings.stream().noneMatch(setting -> setting.path().equals("figures.names." + value)) && unused.add(value)));
+                                || (settings.stream()
+                                                .noneMatch(setting ->
+                                                        setting.path().equals("figures.names." + value))
+                                        && unused.add(value)));
         document.complain();
-        return unused.stream().findFirst().map(value -> Remark.withoutEffect("figures.names." + value, "the sweep has no such value", "correct or remove it"));
+        return unused.stream()
+                .findFirst()
+                .map(value -> Remark.withoutEffect(
+                        "figures.names." + value, "the sweep has no such value", "correct or remove it"));
     }
 
     /** Finds settings of keys whose values come from the sweep. */

@@ -1,9 +1,9 @@
 package dev.drydock.scenario.remark;
 
-import dev.drydock.scenario.Preset;
 import dev.drydock.engine.node.HeadStart;
 import dev.drydock.paxos.multi.MultiPaxosOptions;
 import dev.drydock.raft.RaftOptions;
+import dev.drydock.scenario.Preset;
 import dev.drydock.sim.cluster.ClusterSpec;
 import dev.drydock.sim.cluster.ShardsSpec;
 import dev.drydock.sim.fault.Fault;

@@ -197,7 +197,10 @@ public final class ScenarioRun {
         // A run that is repeated from its source needs the text to which its settings were applied.
         String kept = RunInputs.needsSource(this) ? text.text() : source.text();
         return with(new Labels(
-                new ScenarioText(source.name(), kept, source.files()), labels.ranking(), labels.command(), labels.withRemarks()));
+                new ScenarioText(source.name(), kept, source.files()),
+                labels.ranking(),
+                labels.command(),
+                labels.withRemarks()));
     }
 
     /** Returns this run without warnings about keys that have no effect, for a text that lists every key. */

@@ -39,16 +39,26 @@ class NamedSettingsTest {
 
     /** The changes for causes that have these keys, which the first steps of the search for cures do not reach. */
     private static final Map<String, String> BY_HAND = Map.of(
-            "servers.pauses", "services.api.servers.pauses.lasting=50ms",
-            "servers.warmup", "services.api.servers.groups[1].warmup.over=5s",
-            "nodes.group.place", "nodes.group.place=[dallas, washington, dallas, washington, dallas]",
-            "workload.clients", "workload.clients.place=london",
-            "network.latency", "network.latency=100us",
-"caller.retries", "services.api.caller.retries.most=0",
-            "connections.idleTimeout", "services.api.balancer.connections.idleTimeout=4s",
-            "grace", "nodes.containers.worker.grace=15m",
-            "exits", "nodes.changes[0].with.exits.after=1h",
-            "delivery-limit", "queues.mail.rabbitmq={ type: quorum, prefetch: 1, delivery-limit: 3 }");
+            "servers.pauses",
+            "services.api.servers.pauses.lasting=50ms",
+            "servers.warmup",
+            "services.api.servers.groups[1].warmup.over=5s",
+            "nodes.group.place",
+            "nodes.group.place=[dallas, washington, dallas, washington, dallas]",
+            "workload.clients",
+            "workload.clients.place=london",
+            "network.latency",
+            "network.latency=100us",
+            "caller.retries",
+            "services.api.caller.retries.most=0",
+            "connections.idleTimeout",
+            "services.api.balancer.connections.idleTimeout=4s",
+            "grace",
+            "nodes.containers.worker.grace=15m",
+            "exits",
+            "nodes.changes[0].with.exits.after=1h",
+            "delivery-limit",
+            "queues.mail.rabbitmq={ type: quorum, prefetch: 1, delivery-limit: 3 }");
 
     static List<Path> files() throws IOException {
         try (Stream<Path> files = Files.walk(Path.of("../library"))) {

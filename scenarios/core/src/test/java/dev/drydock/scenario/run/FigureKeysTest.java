@@ -119,9 +119,12 @@ class FigureKeysTest {
     void figuresCannotBeSweptAndMayNameWhatASettingTakesOutOfTheSweep() {
         assertThatThrownBy(() -> read(SWEEP, "sweep.figures.width=[8cm, 9cm]"))
                 .hasMessageContaining("all variants must have the same figures");
-        RunRecord fewer = read(SWEEP + "figures: { names: { 5: Five } }", "sweep.nodes.group.count=[3]").run();
+        RunRecord fewer = read(SWEEP + "figures: { names: { 5: Five } }", "sweep.nodes.group.count=[3]")
+                .run();
         assertThat(fewer.variants()).hasSize(2);
-        assertThat(read(fewer.scenario()).loaded().remarks()).as("its stored scenario opens").anyMatch(remark -> remark.key().equals("figures.names.5"));
+        assertThat(read(fewer.scenario()).loaded().remarks())
+                .as("its stored scenario opens")
+                .anyMatch(remark -> remark.key().equals("figures.names.5"));
     }
 
     @ParameterizedTest

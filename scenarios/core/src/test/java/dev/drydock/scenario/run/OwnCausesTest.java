@@ -163,7 +163,7 @@ class OwnCausesTest {
         assertThat(told(run("sweep={gate.locked: [0, 47, 40]}")))
                 .contains(
                         "at `47`. With `locked: 47`, visitors failed because =the gate was locked.",
-                        "With `locked: 0`, no visitors failed this way, down from 4.70 %.");
+                        "With `locked: 0`, the share of visitors lost for this reason was 0 %, down from 4.70 %.");
     }
 
     @Test
@@ -201,7 +201,7 @@ class OwnCausesTest {
         assertThat(told(faults("frozen: [ { at: 5s, pause: s2 } ]")))
                 .contains("frozen server")
                 .doesNotContain(", down from ");
-        assertThat(told(faults("none: []"))).containsPattern("With `faults: none`, .* this way.*, down from ");
+        assertThat(told(faults("none: []"))).containsPattern("With `faults: none`, .*, down from ");
     }
 
     @Test
@@ -228,7 +228,7 @@ class OwnCausesTest {
                 .run();
 
         assertThat(told(another)).doesNotContain(", down from ");
-        assertThat(told(shorter)).containsPattern("With `servers: other`, .* this way.*, down from ");
+        assertThat(told(shorter)).containsPattern("With `servers: other`, .*, down from ");
     }
 
     @Test
@@ -306,7 +306,7 @@ class OwnCausesTest {
                 sweep={services.api.servers.count: [3, 30]}
                 measure.confidence=""";
 
-        assertThat(told(run(crowded + "80%"))).containsPattern("With `count: 30`, .* this way.*, down from ");
+        assertThat(told(run(crowded + "80%"))).containsPattern("With `count: 30`, .*, down from ");
         assertThat(told(run(crowded + "99.9%"))).contains("because").doesNotContain(", down from ");
     }
 

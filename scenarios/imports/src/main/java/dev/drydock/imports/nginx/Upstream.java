@@ -240,8 +240,8 @@ final class Upstream {
                         .filter(server -> server.own("backup").isEmpty())
                         .count())));
         groups.values()
-                .forEach(group ->
-                        group.forEach(server -> list(name, Optional.of(server.block), "uses the value that most servers have")));
+                .forEach(group -> group.forEach(
+                        server -> list(name, Optional.of(server.block), "uses the value that most servers have")));
         return most.getFirst().find(name);
     }
 

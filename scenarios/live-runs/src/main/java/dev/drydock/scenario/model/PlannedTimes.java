@@ -1,7 +1,5 @@
 package dev.drydock.scenario.model;
 
-import dev.drydock.sim.service.spec.TrafficSpec;
-import dev.drydock.scenario.run.MeasuredLoad;
 import dev.drydock.engine.server.Discipline;
 import dev.drydock.live.calibration.Calibration.Given;
 import dev.drydock.live.calibration.Calibration.Service;
@@ -16,11 +14,13 @@ import dev.drydock.scenario.PresetCosts;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
+import dev.drydock.scenario.run.MeasuredLoad;
 import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.service.spec.ServerSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.spec.SpeedChanges;
+import dev.drydock.sim.service.spec.TrafficSpec;
 import dev.drydock.verdict.Variants;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -50,7 +50,8 @@ public final class PlannedTimes {
             Scenario scenario = loaded.variants().get(i).scenario();
             run.variants().get(i).trials().forEach(trial -> work.add(scenario.trial(protocols), trial));
             scenario.nodes().ifPresent(nodes -> addParts(nodes, parts));
-            if (scenario.network().links().stream().anyMatch(link -> link.oneWay().isPresent())) {
+            if (scenario.network().links().stream()
+                    .anyMatch(link -> link.oneWay().isPresent())) {
                 parts.put(Kind.ONE_WAY, "network.links[].latency");
             }
         }

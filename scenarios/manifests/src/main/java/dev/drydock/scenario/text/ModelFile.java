@@ -1,12 +1,12 @@
 package dev.drydock.scenario.text;
 
-import java.util.regex.Matcher;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -118,7 +118,10 @@ final class ModelFile {
                 MappingNode model = checked(read(name.get(), scenario, document));
                 String path = setting.path().substring(0, time.end(2));
                 if (at(model, setting.path()) != null) {
-                    new Document(KEY, List.of(), at(model, path)).root().settingOf(path).apply(root);
+                    new Document(KEY, List.of(), at(model, path))
+                            .root()
+                            .settingOf(path)
+                            .apply(root);
                 }
             }
         }

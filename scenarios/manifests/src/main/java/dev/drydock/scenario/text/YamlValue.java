@@ -44,7 +44,8 @@ public final class YamlValue {
         int dot = path.lastIndexOf('.');
         (dot < 0 ? Optional.of(root()) : root().below(path.substring(0, dot)))
                 .filter(any -> node instanceof MappingNode map && map.getFlowStyle() == FlowStyle.BLOCK)
-                .filter(any -> root().below(path).filter(own -> own.node.equals(node)).isPresent())
+                .filter(any ->
+                        root().below(path).filter(own -> own.node.equals(node)).isPresent())
                 .ifPresentOrElse(outer -> outer.mistakeAtKey(path.substring(dot + 1), message), () -> mistake(message));
         return Optional.empty();
     }

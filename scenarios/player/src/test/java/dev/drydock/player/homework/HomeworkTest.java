@@ -106,7 +106,8 @@ class HomeworkTest {
         assertThat(helped.sentence()).isEqualTo("not reached: n2 is a follower, but the goal is that n2 is leader");
         assertThat(helped.remarks())
                 .extracting(Grade.Remark::text)
-                .containsExactly("line 9: deliver was skipped: no message is in flight; fire a timer with 'next-timer'");
+                .containsExactly(
+                        "line 9: deliver was skipped: no message is in flight; fire a timer with 'next-timer'");
         assertThat(helped.differences()).containsExactly("line 5 of the set-up adds 'timeout n2 election'");
         assertThat(mistaken.differences()).singleElement().asString().contains("line 3", "mistake=");
         assertThat(List.of("group 1", "protocol synod", "open other.yaml", "log n2 5", "undo", "$ undo"))

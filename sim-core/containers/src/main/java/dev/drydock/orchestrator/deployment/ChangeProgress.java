@@ -153,7 +153,8 @@ final class ChangeProgress {
     }
 
     private String unfinished(Asked each) {
-        return each.text() + " at " + TimeText.seconds(each.atNanos()) + " did not finish during the trial: " + state(each)
+        return each.text() + " at " + TimeText.seconds(each.atNanos()) + " did not finish during the trial: "
+                + state(each)
                 + obstacle(each.change())
                         .map(found -> Ending.aside(found.toString()))
                         .orElse("");

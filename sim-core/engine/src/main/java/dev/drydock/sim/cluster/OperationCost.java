@@ -96,7 +96,8 @@ final class OperationCost {
         }
         SharedMachine machine = store.shards.machine(store.shards.machineOf(shard, node));
         double power = machine.speed() * (machine.cores() > 0 ? machine.cores() : 1);
-        String policy = store.spec.group().shards().orElseThrow().leaders().policy().name();
+        String policy =
+                store.spec.group().shards().orElseThrow().leaders().policy().name();
         return policy.equals("by-load") ? power : answered / power;
     }
 

@@ -115,8 +115,9 @@ class CauseTextTest {
     @Test
     void readBeforeTheWrite() {
         assertThat(explain(write(0, 1, 2, "1"), read(1, 3, 4, "5"), write(0, 5, 6, "5")))
-                .startsWith("Read before write: process 1 read 5 before write 5 (process 0), the first write of this value,"
-                        + " began. Without that read, the history would be linearizable.");
+                .startsWith(
+                        "Read before write: process 1 read 5 before write 5 (process 0), the first write of this value,"
+                                + " began. Without that read, the history would be linearizable.");
     }
 
     @Test

@@ -79,7 +79,7 @@ public enum ReplicaKind implements CauseKind {
     // Details.
     UNFINISHED(" without finishing them", "stop"),
     TOO_SOON(" before others had started", "{key}"),
-    STILL_ROUTED(", and routing updates take {proxySync}", "preStop: {time}"),
+    STILL_ROUTED("; routing updates take {proxySync}", "preStop: {time}"),
     NO_OTHER(", while no other was ready", "replicas"),
     CUT_SHORT(", with {delay} cut short", "grace: {time}"),
     TOO_LARGE(": each requests {request}{limit}, but machines have {largest}", "{resource}"),

@@ -6,8 +6,16 @@ import java.util.List;
 @SuppressWarnings("ImmutableEnumChecker") // The list in a row cannot be modified.
 public enum ScalingKind implements CauseKind {
     // Replicas that were added or removed.
-    HIGH("high-{metric}", "replicas added due to {metric}", "the autoscaler scaled up because {metric} was above its target", ""),
-    LOW("low-{metric}", "replicas removed due to {metric}", "the autoscaler scaled down because {metric} was below its target", ""),
+    HIGH(
+            "high-{metric}",
+            "replicas added due to {metric}",
+            "the autoscaler scaled up because {metric} was above its target",
+            ""),
+    LOW(
+            "low-{metric}",
+            "replicas removed due to {metric}",
+            "the autoscaler scaled down because {metric} was below its target",
+            ""),
     POISONED_LAG(
             "lag-behind-poison",
             "replicas added due to stuck messages",

@@ -1,10 +1,10 @@
 package dev.drydock.record.cause;
 
-import java.util.stream.IntStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * Merges the occurrences of one cause. An equal value stays, different servers lose their names, and numbers become a range.
@@ -29,8 +29,7 @@ public final class TermMerger {
 
         Alike(Term first) {
             this.first = first;
-            this.arguments =
-                    IntStream.range(0, first.arguments().size())
+            this.arguments = IntStream.range(0, first.arguments().size())
                     .mapToObj(at -> first.hasRow() && first.row().parameters().indexOf(UTILISATION) == at
                             ? shared.computeIfAbsent(UTILISATION, any -> new TermMerger())
                             : new TermMerger())

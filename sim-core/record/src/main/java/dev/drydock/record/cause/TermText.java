@@ -20,7 +20,7 @@ public final class TermText {
     private static final long SECOND = 1_000_000_000;
 
     /** Their names could be mistaken for words. */
-private static final List<String> NAMED_BY_USERS = List.of("service", "queue", "workload");
+    private static final List<String> NAMED_BY_USERS = List.of("service", "queue", "workload");
 
     private enum Column {
         NAME,
@@ -142,8 +142,9 @@ private static final List<String> NAMED_BY_USERS = List.of("service", "queue", "
 
     /** Returns {@code s2}, or with an adjective {@code the crashed server s2}; without names, {@code a server}, {@code 3 servers} or just {@code servers}. */
     private static String things(Term term, Column column, String noun) {
-String mark = column == Column.MARKED && NAMED_BY_USERS.contains(noun) ? "`" : "";
-        List<String> names = term.arguments().stream().map(name -> mark + name.text() + mark).toList();
+        String mark = column == Column.MARKED && NAMED_BY_USERS.contains(noun) ? "`" : "";
+        List<String> names =
+                term.arguments().stream().map(name -> mark + name.text() + mark).toList();
         if (!names.isEmpty()) {
 
             return (noun.contains(" ") ? "the " + counted(term, noun) + " " : "") + ListText.of(names, "and");

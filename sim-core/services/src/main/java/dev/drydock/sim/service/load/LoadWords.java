@@ -27,7 +27,8 @@ final class LoadWords {
         double all = flows.stream().mapToDouble(Flow::perSecond).sum();
         String offered = rate(all);
         String served = rate(capacity.perSecond());
-        String gets = "`" + tier + (arrives ? "` has a load of " : "` has an offered load of ") + offered + sources(bySource);
+        String gets =
+                "`" + tier + (arrives ? "` has a load of " : "` has an offered load of ") + offered + sources(bySource);
         String limit = capacity.limit();
         if (arrives && !capacity.parts().isEmpty()) {
             Capacity.Part weakest = capacity.parts().getFirst();
