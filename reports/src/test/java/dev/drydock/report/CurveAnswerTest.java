@@ -102,7 +102,7 @@ class CurveAnswerTest {
         SampleSweep sweep =
                 new SampleSweep().curve("a", 10, 20, 30).curve("b", 15, 25, 20).with(Measures.LOST, 0.2);
 
-        assertThat(answer(sweep)).contains("at `30%`. In the latter case, 20 %").doesNotContain("cross");
+        assertThat(answer(sweep)).contains("at `30%`. With `b` and `load: 30%`, 20 %").doesNotContain("cross");
     }
 
     @Test
@@ -199,7 +199,7 @@ class CurveAnswerTest {
         RunRecord run = sweep.run();
 
         assertThat(TextReport.render(run, new TextStyle(false, true, 400)))
-                .contains("3 variants, each 5 to 15 trials of 20 s", "Across all variants");
+                .contains("3 variants, each 5 to 15 trials of 20 s", "In every variant");
         assertThat(HtmlReport.render(run))
                 .contains("5 to 15 for each of 3 variants")
                 .doesNotContain("fewer than 15");

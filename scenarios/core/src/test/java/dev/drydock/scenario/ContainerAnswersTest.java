@@ -66,7 +66,7 @@ class ContainerAnswersTest {
     @Test
     void aLimitThatSlowsTheAutoscalerForAWhileExplainsTheLossesOfThatWhile() {
         assertThat(scaled("10m", "cpu: 0.2, cpuLimit: 0.2, autoscale: { max: 20, cpu: 60% }", API.formatted(8)))
-                .contains("the autoscaler scaled up slowly");
+                .contains("hiding demand from the autoscaler");
     }
 
     @Test

@@ -221,10 +221,10 @@ class CpuUseTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "cpu: 1 | 60% | 5ms, holdsCore: true, calls: [ { service: bank } ] | 2 | watched CPU use, which stayed at \\d+ %: threads were waiting for `bank` \\(`autoscale.cpu: 60%`\\)",
-                "cpu: 2 | 60% | 60ms | 1 | watched CPU use, which stayed at \\d+ %: `servers.cores` gives a replica 1 thread",
-                "cpu: 0.5, cpuLimit: 0.5 | 95% | 60ms | 4 | watched CPU use, which stayed at \\d+ %: a `cpuLimit` of 0.5 caps it",
-                "cpu: 0.1, cpuLimit: 0.1 | 80% | 150ms | 4 | held utilisation at \\d+ %, hiding demand from the autoscaler \\(`cpuLimit`\\)"
+                "cpu: 1 | 60% | 5ms, holdsCore: true, calls: [ { service: bank } ] | 2 | autoscaler watched CPU use, which stayed at \\d+ %: threads were waiting for `bank` \\(`autoscale.cpu: 60%`\\)",
+                "cpu: 2 | 60% | 60ms | 1 | autoscaler watched CPU use, which stayed at \\d+ %: `servers.cores` gives a replica 1 thread",
+                "cpu: 0.5, cpuLimit: 0.5 | 95% | 60ms | 4 | autoscaler watched CPU use, which stayed at \\d+ %: a `cpuLimit` of 0.5 caps it",
+                "cpu: 0.1, cpuLimit: 0.1 | 80% | 150ms | 4 | CPU limit held utilisation at \\d+ %, hiding demand from the autoscaler \\(`cpuLimit`\\)"
             })
     void theAnswerSaysWhatHidTheLoadFromTheAutoscaler(String cpu, String target, String work, int threads, String why) {
         String bank = work.contains("bank")
@@ -235,7 +235,7 @@ class CpuUseTest {
                         cpu + ", autoscale: { min: 1, max: 40, cpu: " + target + " }",
                         "services: { %s api: { traffic: { arrivals: { poisson: 20/s } }, work: %s, caller: { timeout: 2s }, servers: { containers: web, cores: %d } } }"
                                 .formatted(bank, work, threads)))
-                .containsPattern("the autoscaler " + why);
+                .containsPattern("the " + why);
     }
 
     @Test

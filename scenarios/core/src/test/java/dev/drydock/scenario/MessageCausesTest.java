@@ -220,7 +220,7 @@ class MessageCausesTest {
 
         assertThat(List.copyOf(amounts(trial, "redelivered").keySet()))
                 .singleElement()
-                .satisfies(cause -> assertThat(cause.reason()).contains("timed out " + words));
+                .satisfies(cause -> assertThat(cause.reason()).contains("kept timing out " + words));
         assertThat(trial.measures().getOrDefault("deadLetters", 0.0)).isEqualTo(deadLetters);
         assertThat(trial.measures().get("redelivered") > 50).isEqualTo(deadLetters == 0);
     }

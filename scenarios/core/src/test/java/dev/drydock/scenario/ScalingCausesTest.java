@@ -63,8 +63,8 @@ class ScalingCausesTest {
                 .extracting(count -> count.count() + " " + count.measure() + ": "
                         + count.cause().reason())
                 .containsExactly(
-                        "3 web.replicas: CPU use was above its target (autoscale.cpu: 50%)",
-                        "3 : CPU use was below its target (autoscale.cpu: 50%)");
+                        "3 web.replicas: the autoscaler scaled up because CPU use was above its target (autoscale.cpu: 50%)",
+                        "3 : the autoscaler scaled down because CPU use was below its target (autoscale.cpu: 50%)");
     }
 
     @ParameterizedTest

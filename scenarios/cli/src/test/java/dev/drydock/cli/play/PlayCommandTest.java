@@ -48,8 +48,8 @@ class PlayCommandTest {
                 .isEqualTo(new Done(Exit.OK, """
                 3 nodes with raft
                   n1 reaches its election timeout
-                    n1 starts an election in term 1 and votes for itself: it has not heard from a leader for an election
-                    timeout (Raft §5.2)
+                    n1 starts an election in term 1 and votes for itself: it has not heard from a leader for an
+                    election timeout (Raft §5.2)
                   n1 learns that its records are on disk
                     n1 needs more votes: only n1 voted for it, 1 of 3 (Raft §5.2)
                   n3 is cut off from all others
