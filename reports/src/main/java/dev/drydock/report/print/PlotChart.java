@@ -63,7 +63,7 @@ final class PlotChart {
     private final Ruler x;
     private final Ruler y;
 
-    /** The row names that are drawn here, since XChart rejects long labels; empty if there are so many that it must thin them. */
+    /** Row names to draw without XChart, which rejects long labels; empty if there are too many rows to label each. */
     private final List<String> names;
 
     /** Pixels from one tick to the next. */
