@@ -102,7 +102,9 @@ class CurveAnswerTest {
         SampleSweep sweep =
                 new SampleSweep().curve("a", 10, 20, 30).curve("b", 15, 25, 20).with(Measures.LOST, 0.2);
 
-        assertThat(answer(sweep)).contains("at `30%`. With `b` and `load: 30%`, 20 %").doesNotContain("cross");
+        assertThat(answer(sweep))
+                .contains("at `30%`. With `b` and `load: 30%`, 20 %")
+                .doesNotContain("cross");
     }
 
     @Test
