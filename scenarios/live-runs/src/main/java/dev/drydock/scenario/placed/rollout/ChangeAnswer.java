@@ -35,7 +35,11 @@ import java.util.stream.Stream;
 /** Puts the result of a change into a table and an answer. */
 public record ChangeAnswer(ChangeResult result) {
 
-    /** @param drained the name of the machine, if the change is a drain */
+    /**
+     * Returns the table and the answer for a terminal.
+     *
+     * @param drained the name of the machine, if the change is a drain
+     */
     public String render(Optional<String> drained, TextStyle style) {
         Screen screen = new Screen(style);
         screen.add(Need.MAIN, List.of(new Block.Heading("The " + result.change()), table()));
