@@ -6,10 +6,12 @@ import static dev.drydock.report.SampleSweep.POLICY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.record.FigureOptions;
+import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.RunRecordBuilder;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.answer.Answer;
+import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.wording.SettingWords;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +71,21 @@ class VariantsInSentencesTest {
         assertThat(names(Map.of("jsq", "our policy"), POLICY, "jsq", "random"))
                 .containsExactly("our policy", "`random`");
         assertThat(names(Map.of("3", "a small group"), NODES, "3", "5")).containsExactly("a small group", "5 nodes");
+    }
+
+    @Test
+    void aTerminalExplainsOnlyTheNamesThatItsTablesDoNotSuggest() {
+        SampleSweep sweep = new SampleSweep()
+                .at(CALLER, "servers are told", PROTOCOL, "raft")
+                .with(Measures.GOODPUT, 10)
+                .at(CALLER, "budget (cure)", PROTOCOL, "epaxos")
+                .with(Measures.GOODPUT, 20);
+        TextStyle style = new TextStyle(false, true, 80);
+        RunRecord named =
+                run(sweep, Map.of("servers are told", "cancellation", "budget (cure)", "a retry budget (cure)"));
+
+        assertThat(TextReport.render(named, style)).contains("In the tables, \"servers are told\" means cancellation.");
+        assertThat(TextReport.render(run(sweep, Map.of()), style)).doesNotContain("In the tables");
     }
 
     @Test

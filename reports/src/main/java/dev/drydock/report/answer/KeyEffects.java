@@ -7,6 +7,7 @@ import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.wording.MoreTrialsWords;
 import dev.drydock.report.wording.Quantities;
+import dev.drydock.report.wording.SettingWords;
 import dev.drydock.report.wording.Words;
 import dev.drydock.verdict.Effect;
 import dev.drydock.verdict.Losses;
@@ -42,7 +43,7 @@ final class KeyEffects {
             Effect effect = Effect.of(groups, measure);
             if (effect.trials() > most) {
                 most = effect.trials();
-                String pair = pair(key, groups, effect);
+                String pair = pair(run, key, groups, effect);
                 advice = MoreTrialsWords.option(most) + pair;
                 ofPair = !pair.isEmpty();
             }
@@ -101,14 +102,15 @@ final class KeyEffects {
     }
 
     /** Names the two values that need the most trials, if the key has others too. */
-    private static String pair(String key, List<List<VariantRecord>> groups, Effect effect) {
-        List<String> values = effect.pair().stream()
-                .map(variant -> VariantNames.shown(variant.settings().getOrDefault(key, "")))
+    private static String pair(RunRecord run, String key, List<List<VariantRecord>> groups, Effect effect) {
+        List<String> names = effect.pair().stream()
+                .filter(variant -> variant.settings().containsKey(key))
+                .map(variant ->
+                        new SettingWords(run).value(key, variant.settings().get(key)))
                 .toList();
-        return groups.stream().allMatch(group -> group.size() == 2) || values.contains("")
+        return groups.stream().allMatch(group -> group.size() == 2) || names.size() < 2
                 ? ""
-                : " to distinguish " + Words.setting("", values.getFirst()) + " from "
-                        + Words.setting("", values.getLast());
+                : " to distinguish " + names.getFirst() + " from " + names.getLast();
     }
 
     /** Returns the sets of variants that differ in this key alone. */

@@ -9,6 +9,7 @@ import dev.drydock.record.VariantRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -78,6 +79,32 @@ public final class SettingWords {
         SortedMap<String, String> some = new TreeMap<>(variant.settings());
         some.keySet().retainAll(keys);
         return text(settings(some.isEmpty() ? variant.settings() : some));
+    }
+
+    /** Returns one value of a key that the sentence has already named. */
+    public String value(String key, String value) {
+        return name(key, value, isBare(value));
+    }
+
+    /** Returns a sentence that explains the values which sentences call by a quite different name; empty if there are none. */
+    public Optional<String> glossary() {
+        List<String> entries = new ArrayList<>();
+        for (String key : VariantNames.keys(run)) {
+            for (String value : values(run.variants(), key)) {
+                String written = withoutRemark(VariantNames.shown(value));
+                title(key, value)
+                        .map(SettingWords::withoutRemark)
+                        .filter(title -> !letters(title).contains(letters(written)))
+                        .ifPresent(title -> entries.add(Words.setting("", written) + " means " + title));
+            }
+        }
+        return entries.isEmpty()
+                ? Optional.empty()
+                : Optional.of("In the tables, " + ListText.of(entries, "and") + ".");
+    }
+
+    private static String letters(String name) {
+        return name.toLowerCase(Locale.ROOT).replaceAll("[\\s-]", "");
     }
 
     /** Begins a clause with words such as {@code with 3 nodes, }; nothing for all variants. */
