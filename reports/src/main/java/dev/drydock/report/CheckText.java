@@ -154,10 +154,14 @@ final class CheckText {
         }
         int passed = labels.size() - listed.size();
         if (passed > 0 && run.search() == null) {
+            // Policies that were added for reference have no expectations to meet.
+            boolean expecting = IntStream.range(0, labels.size())
+                    .anyMatch(i -> !listed.contains(i)
+                            && !run.variants().get(i).expectations().isEmpty());
             paragraphs.add(line(
                     Verdict.Status.HELD,
                     (listed.isEmpty() ? "all " + passed : passed + " of " + labels.size()) + " variants: "
-                            + (RunVerdict.expectations(run).isEmpty() ? "" : "every expectation met, ")
+                            + (expecting ? "every expectation met, " : "")
                             + "every check held"));
         }
         return paragraphs.stream().filter(each -> !each.isEmpty()).collect(Collectors.joining("\n"));

@@ -52,10 +52,24 @@ public final class FailureAnswer {
                                 ? ""
                                 : "; " + CountText.of(alike.size() - 1, "other variant") + " failed the same "
                                         + (first.isOfCheck() ? "check" : "expectation"))
-                : "the expectation " + Words.code(first.what()) + " was not met in " + alike.size() + " of "
-                        + run.variants().size() + " variants";
+                : "the expectation " + Words.code(first.what()) + " was not met in " + extent(run, first, alike.size());
         String sentence = EndingWords.capital(clause, run) + ".";
         return others.isEmpty() ? List.of(sentence) : List.of(sentence, "Also failed: " + Words.few(others) + ".");
+    }
+
+    /** Counts the variants that missed an expectation among those that have it, so that no other seems to have met it. */
+    private static String extent(RunRecord run, Failure failure, int missed) {
+        long judged = run.variants().stream()
+                .filter(variant -> variant.expectations().stream()
+                        .anyMatch(each -> each.text().equals(failure.what())))
+                .count();
+        if (judged == run.variants().size()) {
+            return missed + " of " + judged + " variants";
+        }
+        return (missed == judged
+                        ? judged == 1 ? "the only variant" : "any variant"
+                        : missed + " of the " + judged + " variants")
+                + " that it applies to";
     }
 
     /** States one failure in a sentence. */

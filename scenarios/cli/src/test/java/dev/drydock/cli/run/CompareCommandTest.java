@@ -147,6 +147,12 @@ class CompareCommandTest {
                 .isZero();
         assertThat(compare("--no-report", "--policies", "random,jsq").status()).isEqualTo(1);
 
+        Files.writeString(scenario, listed + "expect: [ sojourn.mean < 1ms ]");
+        assertThat(compare("--no-report").out())
+                .containsIgnoringWhitespaces(
+                        "was not met in any variant that it applies to", "2 of 4 variants: every check held")
+                .doesNotContain("every expectation met");
+
         Files.writeString(scenario, listed.replace("jsq", "jsq, clairvoyant") + "expect: [ sojourn.mean < 1ms ]");
         assertThat(compare("--no-report", "--json").json().path("variants"))
                 .extracting(variant -> variant.path("expectations").size())
