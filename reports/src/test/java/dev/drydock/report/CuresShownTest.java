@@ -59,6 +59,14 @@ class CuresShownTest {
     }
 
     @Test
+    void aMeasureThatGotWorseIsAPriceAndNoReasonForThePass() {
+        Cures.Cure cure = new Cures.Cure(List.of("b=1"), false, LOSS, List.of(LOSS), List.of(), List.of());
+
+        assertThat(CureText.of(run(List.of(cure), null, Cures.End.DONE, false), NARROW))
+                .contains("With `b: 1`, the run passed. However, the loss rose from 0 % to 2 %.\n");
+    }
+
+    @Test
     void aCureSaysWhatItLacksAndNeeds() {
         Cures.Cure cure = new Cures.Cure(
                 List.of("b=1"),

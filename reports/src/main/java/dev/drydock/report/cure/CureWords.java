@@ -84,7 +84,10 @@ public final class CureWords {
     }
 
     private Advice advice(Cures.Cure cure) {
-        List<String> worse = cure.worse().stream()
+        // A change can end a failure and still worsen the measure that is asked about.
+        Optional<Cures.Shift> cost = Optional.ofNullable(cure.shift()).filter(CureWords::isWorse);
+        List<String> worse = Stream.concat(cost.stream(), cure.worse().stream())
+                .distinct()
                 .limit(MOST_WORSE)
                 .map(shift ->
                         moved(shift) + " from " + value(shift, shift.before()) + " to " + value(shift, shift.after()))
@@ -94,7 +97,7 @@ public final class CureWords {
                         found.curedBySweep()
                                 ? "The variant " + change(cure.set(), List.of()) + " passed. Extra load was not tested."
                                 : Words.sentence(change(cure.set(), cure.proxyLines()) + ", "
-                                        + effect(cure.shift(), "and") + "the run passed"),
+                                        + (cost.isPresent() ? "" : effect(cure.shift(), "and")) + "the run passed"),
                         worse.isEmpty() ? "" : "However, " + String.join(", and ", worse) + ".",
                         margin(cure),
                         cure.caveats().contains(Cures.Caveat.ENDS_AFFINITY)
@@ -245,6 +248,12 @@ public final class CureWords {
         return Means.hidesMean(shift.measure())
                 && shift.after() > 0
                 && run.variants().get(found.variant()).trialsDone() > 1;
+    }
+
+    private static boolean isWorse(Cures.Shift shift) {
+        Measure.Better towards = shift.after() < shift.before() ? Measure.Better.HIGHER : Measure.Better.LOWER;
+        return shift.measure().better() == towards
+                && !value(shift, shift.before()).equals(value(shift, shift.after()));
     }
 
     private static String moved(Cures.Shift shift) {
