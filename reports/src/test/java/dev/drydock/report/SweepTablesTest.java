@@ -32,7 +32,9 @@ class SweepTablesTest {
         assertThat(text(sweep)).doesNotContain("!");
 
         sweep.with(Measures.LOST, 0.6);
-        assertThat(text(sweep)).contains("40.0 ms !", "! Counts successes only").doesNotContain("30.0 ms !");
+        assertThat(text(sweep))
+                .contains("40.0 ms !", "! The value leaves out lost")
+                .doesNotContain("30.0 ms !");
     }
 
     @Test

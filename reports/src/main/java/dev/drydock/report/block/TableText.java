@@ -1,10 +1,13 @@
 package dev.drydock.report.block;
 
+import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Block;
 import dev.drydock.record.Cell;
 import dev.drydock.record.Column;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.wording.VariantWords;
+import dev.drydock.report.wording.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -86,13 +89,18 @@ final class TableText {
 
     String fitted() {
         List<Integer> kept = withoutSpare();
-        String gone = all().stream()
+        List<String> gone = all().stream()
                 .filter(column -> !kept.contains(column))
                 .map(this::heading)
                 .filter(heading -> !heading.isEmpty())
-                .collect(Collectors.joining(", "));
-        String note = TextStyle.wrap(style.shown("Columns that do not fit: " + gone + "."), room, indent);
-        return fitted(kept) + (gone.isEmpty() || style.isShort() ? "" : indent + style.faint(note) + "\n");
+                .map(Words::quoted)
+                .toList();
+        if (gone.isEmpty() || style.isShort()) {
+            return fitted(kept);
+        }
+        String note = "There is no room for the " + ListText.of(gone, "and") + " "
+                + CountText.form(gone.size(), "column", "columns") + ".";
+        return fitted(kept) + indent + style.faint(TextStyle.wrap(style.shown(note), room, indent)) + "\n";
     }
 
     private String fitted(List<Integer> kept) {

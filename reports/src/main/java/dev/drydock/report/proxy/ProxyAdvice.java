@@ -62,7 +62,8 @@ public record ProxyAdvice(
 
     /** Returns the sentence about what has no line. */
     public static String lack(ProxyLines change) {
-        return "No setting of " + change.proxy() + " is known to match " + Words.few(change.lacking()) + ".";
+        return "No " + change.proxy() + " setting is known to match " + Words.few(change.lacking())
+                + " in this configuration.";
     }
 
     /** Returns lines for a terminal. Those for the file are not wrapped, so that they can be pasted. */

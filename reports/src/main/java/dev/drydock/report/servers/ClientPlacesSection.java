@@ -22,6 +22,7 @@ import dev.drydock.record.VariantRecord;
 import dev.drydock.report.block.BlockHtml;
 import dev.drydock.report.block.PageSection;
 import dev.drydock.report.wording.Means;
+import dev.drydock.report.wording.Words;
 import dev.drydock.verdict.Harmless;
 import dev.drydock.verdict.MeasureOrder;
 import dev.drydock.verdict.Variants;
@@ -61,9 +62,9 @@ public final class ClientPlacesSection implements PageSection {
         }
         List<Block> blocks = new ArrayList<>(run.variants().size() == 1 ? List.of() : sideBySide(run, places));
         blocks.addAll(ByVariant.of(run, variant -> table(variant, places)));
-        blocks.add(new Block.Note("Successful operations by the place of their client, as means over the trials. Each"
-                + " figure is a measure, such as " + PlaceMeasures.name(places.getFirst(), USUAL)
-                + "; measures.csv has its confidence interval."));
+        blocks.add(new Block.Note("Latencies count only successful operations, and are means over all trials."
+                + " Their confidence intervals are in measures.csv, under names such as "
+                + Words.code(PlaceMeasures.name(places.getFirst(), USUAL)) + "."));
         return blocks;
     }
 

@@ -88,7 +88,9 @@ public final class MachinesSection implements SectionProvider {
         Block table = table(byWorkload, machines);
         return all.stream().allMatch(each -> each.before() == each.after())
                 ? List.of(table)
-                : List.of(table, new Block.Note("Two numbers give the count before the first change and at the end."));
+                : List.of(
+                        table,
+                        new Block.Note("An arrow goes from the count before the first change to the final count."));
     }
 
     private static Block table(Map<String, List<MachineReplicas>> byWorkload, List<String> machines) {

@@ -92,7 +92,7 @@ public final class UtilisationSection implements PageSection {
                         roles.columns(),
                         Stream.concat(roles.rows().stream(), nodes.rows().stream())
                                 .toList()),
-                new Block.Note("Means over the trials. A node may have led in only some of them."));
+                new Block.Note("Values are means over all trials, and the leader can differ between trials."));
     }
 
     private static Block.Table table(VariantRecord variant, List<NodeResource> used, Stream<String> names) {

@@ -1,15 +1,15 @@
 package dev.drydock.report.sweep;
 
+import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Block;
 import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
-import dev.drydock.record.Traits;
 import dev.drydock.record.workload.WorkloadMeasures;
-import dev.drydock.report.wording.Titles;
+import dev.drydock.report.wording.Words;
 import dev.drydock.verdict.MeasureOrder;
 import dev.drydock.verdict.Variants;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * The measures of a table, in the order of {@link MeasureOrder}.
@@ -43,9 +43,10 @@ public record TableMeasures(List<Measure> shown, List<Measure> zeros) {
 
     /** Returns the note that names the zeros, if there are any. */
     public List<Block> note() {
-        String titles = zeros.stream()
-                .map(zero -> zero.is(Traits.Kind.INDICATOR) ? zero.phrase() : Titles.lower(zero.title()))
-                .collect(Collectors.joining("; "));
-        return zeros.isEmpty() ? List.of() : List.of(new Block.Note("Always 0: " + titles + "."));
+        List<String> names = zeros.stream().map(zero -> "the " + zero.phrase()).toList();
+        return zeros.isEmpty()
+                ? List.of()
+                : List.of(new Block.Note(Words.sentence(
+                        ListText.of(names, "and") + " " + CountText.form(names.size(), "was", "were") + " always 0")));
     }
 }

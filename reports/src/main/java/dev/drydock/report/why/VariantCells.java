@@ -42,7 +42,7 @@ final class VariantCells {
                 : List.of(
                         Column.number("lowest").ifItFits(),
                         Column.number("highest"),
-                        Column.text("top variant").ifItFits());
+                        Column.text("highest in").ifItFits());
     }
 
     /** @param amount is not a number for a variant that has none */

@@ -51,7 +51,9 @@ record CloseCall(RunRecord run, int variant, Expectation expectation) {
         return with + Words.code(expectation.text()) + " "
                 + switch (grounds.cause()) {
                     case FEW_REQUESTS -> "rests on too few requests";
-                    case BACKLOG -> "had no steady state in " + value(Measure.Unit.SHARE, "of the trials");
+                    case BACKLOG ->
+                        "is in doubt, because the backlog kept growing in "
+                                + value(Measure.Unit.SHARE, "of the trials");
                     case LOST, LATE -> "was missed by " + value(Measure.Unit.SHARE, "of the requests");
                     default ->
                         "measured "

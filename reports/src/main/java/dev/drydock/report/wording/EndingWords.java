@@ -50,7 +50,9 @@ public final class EndingWords {
         return (variants.size() == run.variants().size() ? "" : "with " + new SettingWords(run).of(variants) + ", ")
                 + first.ending().text()
                 + (trials < all ? extent(trials, all) : "")
-                + (others > 0 ? ", and similarly with " + CountText.of(others, "other variant") : "");
+                + (others > 0
+                        ? " (" + CountText.of(others, "other variant ends", "other variants end") + " similarly)"
+                        : "");
     }
 
     /** Returns the ending with the trials that have it, such as {@code web keeps crashing in 2 of 5 trials}. */

@@ -34,7 +34,8 @@ public final class Means {
     public static final String RISING = " ↑";
 
     /** Explains {@link #RISING}. */
-    public static final String RISING_REASON = "the backlog kept growing, so this depends on the run's length.";
+    public static final String RISING_REASON =
+            "the backlog kept growing, so the value depends on the length of the run.";
 
     private static final String[][] SYMBOLS = {
         {LeftOutWords.SIGN, "counts successes only"},
@@ -165,7 +166,7 @@ public final class Means {
         }
         List<String> notes = new ArrayList<>();
         if (shown.stream().anyMatch(MeasureSummary::hasLowerBounds)) {
-            notes.add("≥ Lower bound: some trials ended before the measured time did, and count up to their" + " end.");
+            notes.add("≥ The value is a lower bound, because some trials ended before it was known.");
         }
         List<Measure> measures =
                 shown.stream().map(MeasureSummary::measure).distinct().toList();
@@ -177,15 +178,16 @@ public final class Means {
                 .anyMatch(variant -> measures.stream()
                         .anyMatch(measure -> LeftOut.of(measure, variant).isPresent()
                                 && Variants.summary(variant, measure.name()).isPresent()))) {
-            notes.add(LeftOutWords.SIGN.strip() + " Counts successes only, and enough "
-                    + (Variants.isOfServices(run) ? Variants.noun(run) : "request") + "s were lost to change it.");
+            notes.add(LeftOutWords.SIGN.strip() + " The value leaves out lost "
+                    + (Variants.isOfServices(run) ? Variants.noun(run) : "request")
+                    + "s, which could have changed it.");
         }
         boolean missing = run.variants().stream()
                 .anyMatch(variant -> variant.summary().stream()
                         .anyMatch(summary -> summary.samples().size() < variant.trialsDone()
                                 && measures.contains(summary.measure())));
         if (missing) {
-            notes.add("In brackets: number of trials with a value; the others had nothing to measure.");
+            notes.add("The brackets show how many trials have a value; the others had nothing to measure.");
         }
         return notes;
     }

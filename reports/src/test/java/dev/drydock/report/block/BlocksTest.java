@@ -63,8 +63,7 @@ class BlocksTest {
 
         assertThat(text(80, table)).isEqualTo("name    median   max\na      2.00 ms     –\n");
         assertThat(text(15, table))
-                .startsWith("name   max\na        –\nColumns")
-                .endsWith("median.\n");
+                .isEqualTo("name   max\na        –\nThere is no\nroom for the\n\"median\"\ncolumn.\n");
     }
 
     @Property(tries = 200)

@@ -45,7 +45,7 @@ class MachinesSectionTest {
             workload      m1      m2
             web        1 → 2   2 → 1
             db                     1
-            Two numbers give the count before the first change and at the end.
+            An arrow goes from the count before the first change to the final count.
 
             """);
     }

@@ -96,6 +96,6 @@ class MeansTest {
         assertThat(TextReport.render(run, new TextStyle(false, true, 200)))
                 .contains(" ms (3 of 4)")
                 .doesNotContain("★ 1")
-                .contains("In brackets: number of trials with a value");
+                .contains("The brackets show how many trials have a value");
     }
 }

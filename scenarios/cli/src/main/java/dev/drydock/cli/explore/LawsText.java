@@ -50,7 +50,10 @@ record LawsText(Subject<?, ?, ?> subject, List<Verdict> laws) {
         }
         boolean isOne = parts.isEmpty() && others.size() == 1;
         if (!others.isEmpty()) {
-            parts.add(others.size() == 1 ? "the invariant " + others.getFirst() : others.size() + " invariants");
+            parts.add(
+                    others.size() == 1
+                            ? "the invariant " + others.getFirst()
+                            : others.size() + (parts.isEmpty() ? "" : " other") + " invariants");
         }
         String last = parts.removeLast();
         return IN_PART + (parts.isEmpty() ? "" : String.join(", ", parts) + " and ") + last

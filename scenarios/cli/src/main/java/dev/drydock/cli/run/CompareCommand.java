@@ -90,7 +90,7 @@ public final class CompareCommand implements Callable<Integer> {
             completionCandidates = Names.Policies.class,
             paramLabel = "LIST",
             description =
-                    "Policies to compare, such as 'random,power-of-d{d: 3}'; overrides the value in the" + " scenario.")
+                    "Compare these policies instead of those in the scenario. Example: 'random,power-of-d{d: 3}'.")
     private String policies;
 
     @Option(

@@ -176,7 +176,7 @@ final class Upstream {
             list(
                     main.name("next_upstream"),
                     next,
-                    "a broken connection counts as status 500, and 503 as a refused one");
+                    "a broken connection is treated as status 500, and status 503 as a refused connection");
         }
         if (!on.isEmpty()) {
             set("caller.retries.most", Integer.toString(Math.min(most, MOST_RETRIES)), tries);

@@ -85,7 +85,8 @@ public record ChangeAnswer(ChangeResult result) {
         List<ChangeCourse> all =
                 Stream.concat(result.model().stream(), result.real().stream()).toList();
         if (all.stream().anyMatch(each -> each.outcome() == Outcome.DONE)) {
-            rows.add(row("duration", ChangeAnswer::duration));
+            boolean always = all.stream().allMatch(each -> each.outcome() == Outcome.DONE);
+            rows.add(row(always ? "duration" : "duration, if done", ChangeAnswer::duration));
         }
         // These end the wait, so the counts would be those of an arbitrary moment.
         boolean cut =
