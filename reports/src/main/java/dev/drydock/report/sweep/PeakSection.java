@@ -53,7 +53,7 @@ public final class PeakSection implements SectionProvider {
                 Column.text(new AxisLabels(axis).lineHeading(run)),
                 Column.number("throughput"),
                 Column.number("latency"),
-                Column.number("at " + axis.name()).ifItFits(),
+                Column.number(axis.name() + " at peak").ifItFits(),
                 Column.text("bottleneck"));
         List<List<Cell>> rows = curves.peaks().stream()
                 .sorted(Comparator.comparingDouble(
