@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Converts comparisons of two builds to a common scale. An older build that was not measured itself starts a new scale.
@@ -23,9 +24,16 @@ import java.util.stream.Collectors;
  * instead, unless {@link Steps#SHORTEST} results in a row support it.
  */
 final class Levels {
+    /** Noise in a count reaches this many times its upper quartile. */
+    private static final int NOISE_QUARTILES = 4;
+
+    /** Even mean bytes vary by less than this share. */
+    private static final double MOST_NOISE = 0.25;
+
     private final Map<String, Level> levels = new HashMap<>();
     private final Map<String, List<Level>> scales = new LinkedHashMap<>();
     private final Map<List<String>, Timed> times = new LinkedHashMap<>();
+    private final List<Counted> counts = new ArrayList<>();
 
     /**
      * A result on a scale.
@@ -39,6 +47,8 @@ final class Levels {
             return new Level(reference, point, point.value(), level, level, false);
         }
     }
+
+    private record Counted(String oldBuild, String newBuild, String at, Count count, double tolerance) {}
 
     private record Timed(String at, Change time) {
         Timed then(Timed next) {
@@ -108,8 +118,60 @@ final class Levels {
         return values;
     }
 
-    /** Adds a count. The first older build of a scale is a point too. */
+    /** Adds a count. */
     void addCount(String oldBuild, String newBuild, String at, Count count, double tolerance) {
+        counts.add(new Counted(oldBuild, newBuild, at, count, tolerance));
+    }
+
+    /**
+     * Places the counts. A chain measures each build twice. If the two differ only by noise, the first is used, because the
+     * noise would otherwise pass for a change of environment, and add up.
+     */
+    private void placeCounts() {
+        double noise = noiseOfChain();
+        for (int i = 0; i < counts.size(); i++) {
+            Counted result = counts.get(i);
+            double before = isLink(i) && disagreement(i) < noise
+                    ? counts.get(i - 1).count.after()
+                    : result.count.before();
+            placeCount(
+                    result.oldBuild,
+                    result.newBuild,
+                    result.at,
+                    new Count(before, result.count.after()),
+                    result.tolerance);
+        }
+    }
+
+    /** Returns the largest share that is noise. Noise shows both within results and between them, unlike a real change. */
+    private double noiseOfChain() {
+        int[] links = IntStream.range(0, counts.size()).filter(this::isLink).toArray();
+        if (links.length < Steps.SHORTEST) {
+            return 0;
+        }
+        Samples between =
+                Samples.of(Arrays.stream(links).mapToDouble(this::disagreement).toArray());
+        Samples within = Samples.of(Arrays.stream(links)
+                .mapToObj(i -> counts.get(i).count)
+                .mapToDouble(count -> apart(count.before(), count.after()))
+                .toArray());
+        return Math.min(MOST_NOISE, NOISE_QUARTILES * Math.min(between.quantile(0.75), within.quantile(0.75)));
+    }
+
+    private boolean isLink(int i) {
+        return i > 0 && counts.get(i).oldBuild.equals(counts.get(i - 1).newBuild);
+    }
+
+    private double disagreement(int link) {
+        return apart(counts.get(link - 1).count.after(), counts.get(link).count.before());
+    }
+
+    private static double apart(double one, double other) {
+        return one == other ? 0 : Math.abs(one - other) / Math.max(Math.abs(one), Math.abs(other));
+    }
+
+    /** Places a count. The first older build of a scale is a point too. */
+    private void placeCount(String oldBuild, String newBuild, String at, Count count, double tolerance) {
         if (!levels.containsKey(oldBuild)) {
             add(Level.of(oldBuild, new Point(oldBuild, "", count.before()), count.before()));
         }
@@ -136,6 +198,7 @@ final class Levels {
     /** Returns each scale, by the build at which it starts. Call it once, after the last result. */
     Map<String, List<Level>> byReference(double margin) {
         times.forEach((builds, result) -> place(builds.getFirst(), builds.getLast(), result, margin));
+        placeCounts();
         return scales;
     }
 }

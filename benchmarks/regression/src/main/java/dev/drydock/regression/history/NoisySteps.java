@@ -18,19 +18,41 @@ final class NoisySteps {
 
     private NoisySteps() {}
 
-    /** Finds steps in times. A jump leaves a gap that exceeds the margin, and the ranges of both sides together. */
+    /**
+     * Finds steps in times. A jump leaves a gap between the {@link Steps#SHORTEST} values on each side that exceeds the
+     * margin, and twice the noise before it. Later values therefore cannot undo it.
+     */
     static List<Step> ofTimes(double[] values, double margin) {
         List<Integer> jumps = new ArrayList<>();
-        for (int at = Steps.SHORTEST; at + Steps.SHORTEST <= values.length; at++) {
-            Samples left = part(values, Math.max(jumps.isEmpty() ? 0 : jumps.getLast(), at - RECENT), at);
-            Samples right = part(values, at, at + Steps.SHORTEST);
-            double gap = Math.max(right.min() / left.max(), left.min() / right.max());
-            if (left.size() >= Steps.SHORTEST
-                    && gap > Math.max(1 + margin, left.max() / left.min() * right.max() / right.min())) {
+        List<Double> noise = new ArrayList<>();
+        for (int at = 1; at < values.length; at++) {
+            if (at < Steps.SHORTEST || gap(values, at) <= leastJump(noise, margin)) {
+                noise.add(Math.max(values[at] / values[at - 1], values[at - 1] / values[at]));
+            } else if (at + Steps.SHORTEST <= values.length) {
                 jumps.add(at);
+            } else {
+                // These values are too few for a step, but enough to disturb the search.
+                return of(Arrays.copyOf(values, at), jumps, margin);
             }
         }
         return of(values, jumps, margin);
+    }
+
+    /** Returns the factor between the two sides of an index; at most 1 if they overlap. */
+    private static double gap(double[] values, int at) {
+        Samples left = part(values, at - Steps.SHORTEST, at);
+        Samples right = part(values, at, Math.min(values.length, at + Steps.SHORTEST));
+        return Math.max(right.min() / left.max(), left.min() / right.max());
+    }
+
+    /** @param noise the factors between earlier neighbours, without the jumps */
+    private static double leastJump(List<Double> noise, double margin) {
+        // The highest may be a small step.
+        double high = Samples.of(noise.subList(Math.max(0, noise.size() - RECENT), noise.size()).stream()
+                        .mapToDouble(Double::doubleValue)
+                        .toArray())
+                .quantile(0.9);
+        return Math.max(1 + margin, high * high);
     }
 
     /** Returns the jumps at these ascending indices, and the steps between them. */

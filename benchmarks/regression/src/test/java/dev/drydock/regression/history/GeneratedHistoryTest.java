@@ -7,12 +7,14 @@ import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.ComparedBenchmark.Change;
+import dev.drydock.stats.Steps.Step;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
@@ -77,6 +79,53 @@ class GeneratedHistoryTest {
         IntStream.range(1, truth.size()).forEach(build -> lines.add(clear(build, factor())));
         IntStream.range(1, truth.size()).forEach(build -> lines.add(clear(build, 1)));
         assertThat(assertTrueSteps("corrected results").unsettled()).isFalse();
+    }
+
+    /** Slowdowns of any size above the noise, however close to each other, and the history after every result. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aFurtherSlowdownHidesNoOtherAndBlamesNoOtherBuild(int seed) throws IOException {
+        random = new Random(seed);
+        List<Step> shown = List.of();
+        for (int slowdowns = 0; slowdowns < 7; slowdowns++) {
+            double factor = slowdowns == 0 ? 1 : 1.06 + random.nextDouble() * (random.nextBoolean() ? 0.1 : 1);
+            double level = truth.getLast() * factor;
+            planted.add(String.valueOf(truth.size()));
+            for (int left = (slowdowns == 0 ? 5 : 1) + random.nextInt(7); left > 0; left--) {
+                baselines.add(seed % 2 == 0 ? truth.size() - 1 : 0);
+                truth.add(level);
+                lines.add(clear(truth.size() - 1, 1));
+                Curve curve = curve();
+                assertThat(curve.steps())
+                        .as(() -> truth.toString())
+                        .hasSizeGreaterThanOrEqualTo(shown.size())
+                        .allMatch(step -> step.change() > MARGIN
+                                && planted.contains(curve.since(step).build()));
+                shown = curve.steps();
+            }
+        }
+    }
+
+    /** Mean bytes differ in every measurement, also of the same build. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void noiseInBytesDoesNotAddUp(int seed) throws IOException {
+        random = new Random(seed);
+        int newJdk = 20 + random.nextInt(100);
+        for (int build = 1; build <= 80; build++) {
+            int old = seed % 2 == 0 ? build - 1 : 0;
+            double unit = build < newJdk ? 1000 : 700;
+            lines.add(String.format(
+                    Locale.ROOT,
+                    "{\"benchmark\":\"A.a\",\"verdict\":\"faster\",\"old\":\"%d\",\"new\":\"%d\","
+                            + "\"bytes\":{\"old\":%f,\"new\":%f}}",
+                    old,
+                    build,
+                    unit * (old < 10 ? 1 : 2) * random.nextDouble(0.99, 1.01),
+                    unit * (build < 10 ? 1 : 2) * random.nextDouble(0.99, 1.01)));
+        }
+
+        assertThat(curve().steps()).extracting(Step::at).containsExactly(10);
     }
 
     @Test
