@@ -5,6 +5,9 @@ import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.ComparedBenchmark.Count;
 import dev.drydock.regression.ProcessTurn;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -23,8 +26,13 @@ public final class ExactCounts {
     /** Earlier releases saved only the lowest turn. Results have no version, so only their date shows that. */
     private static final String MEANS_SINCE = "2026-12-29";
 
+    private static final Comparator<ProcessTurn> BY_BYTES = Comparator.comparingDouble(ProcessTurn::bytes);
+
     private final double bytesMargin;
     private final List<SortedMap<String, Range>> sides = List.of(new TreeMap<>(), new TreeMap<>());
+
+    /** For each side, the turn with the fewest bytes of each round. */
+    private final List<List<ProcessTurn>> lowestTurns = List.of(new ArrayList<>(), new ArrayList<>());
 
     private final TotalBytes totals = new TotalBytes();
     private boolean savedLowest;
@@ -60,11 +68,10 @@ public final class ExactCounts {
             List<ProcessTurn> measured = round.stream()
                     .filter(turn -> !turn.warmup() && turn.side() + first == here)
                     .toList();
-            measured.stream()
-                    .mapToDouble(ProcessTurn::bytes)
-                    .filter(bytes -> bytes >= 0)
-                    .min()
-                    .ifPresent(lowest -> add(here, AllocatedBytes.NAME, lowest));
+            measured.stream().filter(turn -> turn.bytes() >= 0).min(BY_BYTES).ifPresent(lowest -> {
+                lowestTurns.get(here).add(lowest);
+                add(here, AllocatedBytes.NAME, lowest.bytes());
+            });
             measured.forEach(turn -> turn.counts().forEach((name, value) -> add(here, name, value)));
         }
     }
@@ -112,10 +119,39 @@ public final class ExactCounts {
     }
 
     private boolean lowestChanged() {
-        Range before = sides.get(0).get(AllocatedBytes.NAME);
-        Range after = sides.get(1).get(AllocatedBytes.NAME);
-        double apart = Math.max(after.low() - before.high(), before.low() - after.high());
-        return apart >= AllocatedBytes.LEAST && apart > bytesMargin * Math.min(before.high(), after.high());
+        Range before = usualBytes(0);
+        Range after = usualBytes(1);
+        // A slower build divides JMH's own bytes among fewer operations. Saved results lack that number.
+        double ofJmh = lowestTurns.getFirst().isEmpty() ? 0 : ofJmh(1) - ofJmh(0);
+        return isApart(after.low() - before.high() - Math.max(0, ofJmh), before.high())
+                || isApart(before.low() - after.high() + Math.min(0, ofJmh), after.high());
+    }
+
+    private boolean isApart(double gap, double less) {
+        return gap >= AllocatedBytes.LEAST && gap > bytesMargin * less;
+    }
+
+    private double ofJmh(int side) {
+        return TotalBytes.ofJmh(Collections.min(lowestTurns.get(side), BY_BYTES));
+    }
+
+    /** Returns the range of a side's rounds, without the highest fifth if all others agree. Such forks were still cold. */
+    private Range usualBytes(int side) {
+        Range all = sides.get(side).get(AllocatedBytes.NAME);
+        List<ProcessTurn> rounds = lowestTurns.get(side);
+        return rounds.stream()
+                .sorted(BY_BYTES.reversed())
+                .skip(rounds.size() / 5)
+                .findFirst()
+                .filter(highest -> !isApart(highest.bytes() - all.low(), all.low()))
+                .map(highest -> new Range(all.low(), highest.bytes()))
+                .orElse(all);
+    }
+
+    /** Returns true if the new build seems to allocate more, but further rounds are needed to rule out chance. */
+    boolean isUnclear() {
+        Count bytes = changed().get(AllocatedBytes.NAME);
+        return totals.seemHigher() && (bytes == null || bytes.after() < bytes.before());
     }
 
     private boolean bytesChanged(Count count) {

@@ -81,6 +81,17 @@ final class PairMeasurement implements Measurement {
 
     @Override
     public boolean isOpen() {
+        return isTimeOpen() || (hasUnclearBytes() && measured.size() < rule.most());
+    }
+
+    /** Bytes are not worth further pairs if the benchmark fails anyway. */
+    private boolean hasUnclearBytes() {
+        return counts.isUnclear()
+                && answer.filter(this::isSlower).isEmpty()
+                && !ExactCounts.isDifferentWork(counts.changed());
+    }
+
+    private boolean isTimeOpen() {
         return answer.map(now -> now.needsMore(rule) && (isComparable() || times.counted() < 2))
                 .orElse(true);
     }
@@ -212,7 +223,7 @@ final class PairMeasurement implements Measurement {
     @Override
     public Optional<Compared> outcome(ComparisonOrigin origin) {
         // If the fresh pairs were cut short, they are less reliable than the first ones.
-        boolean unconfirmed = suspected.filter(this::stillStands).isPresent() && isOpen();
+        boolean unconfirmed = suspected.filter(this::stillStands).isPresent() && isTimeOpen();
         boolean otherWork = ExactCounts.isDifferentWork(counts.changed());
         return (unconfirmed ? suspected : answer.or(() -> glimpse))
                 .map(found -> new Compared(
@@ -239,7 +250,9 @@ final class PairMeasurement implements Measurement {
                                         first.verdict() != found.deciding().verdict()),
                         remarks(unconfirmed),
                         times.whole(),
-                        !counts.remarks().isEmpty() || !counts.all().containsKey(AllocatedBytes.NAME)));
+                        hasUnclearBytes()
+                                || !counts.remarks().isEmpty()
+                                || !counts.all().containsKey(AllocatedBytes.NAME)));
     }
 
     /** Returns false if the first answer rests on few pairs, and the fresh ones so far show less than half of it. */
@@ -252,6 +265,9 @@ final class PairMeasurement implements Measurement {
 
     private List<String> remarks(boolean unconfirmed) {
         List<String> remarks = new ArrayList<>(counts.remarks());
+        if (hasUnclearBytes()) {
+            remarks.add("bytes: unclear, the new build seems to allocate more, but more pairs must confirm that");
+        }
         if (times.counted() == 0) {
             remarks.add("its operations are so long that the budget had no time for a whole pair");
         } else if (cutInWarmup) {

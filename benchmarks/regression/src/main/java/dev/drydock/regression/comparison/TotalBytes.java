@@ -46,7 +46,8 @@ final class TotalBytes {
         }
     }
 
-    private static double ofJmh(ProcessTurn turn) {
+    /** Returns the most bytes of an operation that may be JMH's. */
+    static double ofJmh(ProcessTurn turn) {
         return Measured.JMH_BYTES / (double) turn.operations();
     }
 
@@ -78,6 +79,19 @@ final class TotalBytes {
 
     private static boolean isAbove(double more, double less) {
         return more - less >= Math.max(AllocatedBytes.LEAST, MARGIN * less);
+    }
+
+    /** Returns true if the estimate for the new build is above the margin, however uncertain it is. */
+    boolean seemHigher() {
+        if (pairs.isEmpty()) {
+            return false;
+        }
+        double before = of(Pair::before).value();
+        return isAbove(
+                before
+                        + of(pair -> pair.after - pair.before).value()
+                        - of(Pair::noise).value(),
+                before);
     }
 
     /** Returns true if the builds differ by more than chance. */

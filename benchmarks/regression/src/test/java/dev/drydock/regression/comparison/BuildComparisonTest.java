@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -229,6 +230,71 @@ class BuildComparisonTest {
     }
 
     @Test
+    void coldFirstForksHideNoSmallRiseOfBytes() {
+        for (int now : new int[] {1000, 1008, 1080}) {
+            race.with(now + " old", pair(1, 1100, now, 7, 7), pair(1, 1000, now, 7, 7))
+                    .with(now + " new", pair(1, 1000, now + 100, 7, 7), pair(1, 1000, now, 7, 7))
+                    .with(now + " both", pair(1, 1100, now + 100, 7, 7), pair(1, 1000, now, 7, 7));
+        }
+
+        assertThat(run())
+                .allMatch(each -> ((Compared) each).hasWorseCounts()
+                        != each.benchmark().name().startsWith("1000"));
+    }
+
+    @Test
+    void bytesOfJmhAreNoChangeAtAnySpeed() {
+        for (int operations : new int[] {4, 5, 40, 41}) {
+            for (int more : new int[] {0, 200}) {
+                race.with(
+                        more + " in " + operations,
+                        () -> IntStream.range(0, 6)
+                                .mapToObj(i -> i % 2 == 0
+                                        ? new ProcessTurn(0, false, 5, 1, 1, 1000 + 400.0 / 5, Map.of())
+                                        : new ProcessTurn(
+                                                1, false, operations, 1, 1, 1000 + more + 400.0 / operations, Map.of()))
+                                .toList());
+            }
+        }
+
+        assertThat(run())
+                .allMatch(each -> ((Compared) each).changed().isEmpty()
+                        == each.benchmark().name().startsWith("0"));
+    }
+
+    @Test
+    void noisyBurstsAreMeasuredUntilTheyAreClearHoweverSoonTheTimeIs() {
+        Random random = new Random(1);
+        for (int i = 0; i < 40; i++) {
+            double nanos = i % 2 == 0 ? 1 : 0.05;
+            double mean = i < 20 ? 1000 : 1500;
+            race.with(
+                    (i < 20 ? "same" : "more") + i,
+                    () -> rarely(random.nextGaussian(1000, 100), random.nextGaussian(mean, mean / 10), nanos)
+                            .turns());
+        }
+
+        assertThat(run())
+                .allMatch(each -> ((Compared) each).hasWorseCounts()
+                        == each.benchmark().name().startsWith("more"));
+    }
+
+    @Test
+    void burstsThatStayUnclearAreNamed() {
+        allow(6);
+        race.with(
+                "a",
+                IntStream.range(0, 6)
+                        .mapToObj(i -> rarely(1000, i % 2 == 0 ? 4000 : 500))
+                        .toArray(Given[]::new));
+
+        Compared compared = only();
+
+        assertThat(compared.lacksCounts()).isTrue();
+        assertThat(compared.reasons()).singleElement().asString().startsWith("bytes: unclear");
+    }
+
+    @Test
     void countsThatVaryWithinABuildSayNothing() {
         race.with("a", pair(1, 100, 100, 7, 8), pair(1, 100, 100, 8, 7));
 
@@ -317,9 +383,16 @@ class BuildComparisonTest {
 
     /** Ten turns of each build, of which one allocates. */
     private static Given rarely(double oldBytes, double newBytes) {
+        return rarely(oldBytes, newBytes, 1);
+    }
+
+    private static Given rarely(double oldBytes, double newBytes, double ratio) {
         return () -> IntStream.range(0, 20)
-                .mapToObj(i ->
-                        new ProcessTurn(i % 2, false, 1000, 1, 1, i == 8 ? oldBytes : i == 9 ? newBytes : 0, Map.of()))
+                .mapToObj(i -> {
+                    double nanos = i % 2 == 0 ? 1 : ratio;
+                    return new ProcessTurn(
+                            i % 2, false, 1000, nanos, nanos, i == 8 ? oldBytes : i == 9 ? newBytes : 0, Map.of());
+                })
                 .toList();
     }
 
