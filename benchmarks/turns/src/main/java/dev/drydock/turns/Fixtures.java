@@ -74,10 +74,15 @@ public final class Fixtures {
         if (!perInvocation) {
             perInvocation = true;
         }
+        beforeSamples();
+    }
+
+    /** Called before JMH stores or evaluates sampled times, whose bytes are not the benchmark's either. */
+    public static void beforeSamples() {
         OF_THREAD.get().bytes = allocated();
     }
 
-    /** Called after a fixture of an invocation. */
+    /** Called after a fixture of an invocation, and after the work on sampled times. */
     public static void afterInvocation() {
         OF_THREAD.get().addBytes();
     }

@@ -2,9 +2,11 @@ package dev.drydock.regression.counts;
 
 import dev.drydock.regression.AllocatedBytes;
 import dev.drydock.regression.ProcessTurn;
+import dev.drydock.turns.Measured;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -47,18 +49,34 @@ public record Counts(SortedMap<String, Double> exact, SortedSet<String> varying,
      */
     static Counts of(List<ProcessTurn> turns, List<ProcessTurn> longTurns) {
         Counts all = new Counts(new TreeMap<>(), new TreeSet<>());
-        double bytes = Double.POSITIVE_INFINITY;
-        for (ProcessTurn turn : turns) {
-            if (!turn.warmup()) {
-                all = all.and(new Counts(new TreeMap<>(turn.counts()), new TreeSet<>()), 0);
-                bytes = turn.bytes() >= 0 ? Math.min(bytes, turn.bytes()) : bytes;
-            }
+        List<ProcessTurn> measured =
+                turns.stream().filter(turn -> !turn.warmup()).toList();
+        for (ProcessTurn turn : measured) {
+            all = all.and(new Counts(new TreeMap<>(turn.counts()), new TreeSet<>()), 0);
         }
         SortedMap<String, Double> exact = new TreeMap<>(all.exact);
-        if (Double.isFinite(bytes)) {
-            exact.put(AllocatedBytes.NAME, (double) Math.round(bytes));
-        }
+        lowest(measured)
+                .ifPresent(turn ->
+                        exact.put(AllocatedBytes.NAME, (double) Math.round(turn.bytes() - ofJmh(turn, longTurns))));
         return new Counts(exact, all.varying, mean(longTurns));
+    }
+
+    private static Optional<ProcessTurn> lowest(List<ProcessTurn> turns) {
+        return turns.stream().filter(turn -> turn.bytes() >= 0).min(Comparator.comparingDouble(ProcessTurn::bytes));
+    }
+
+    /**
+     * Returns JMH's share of the bytes of an operation, which depends on the speed of the machine. JMH allocates the same in
+     * a turn of any length, so a longer turn reveals how much.
+     */
+    private static double ofJmh(ProcessTurn turn, List<ProcessTurn> longTurns) {
+        double operations = (double) turn.operations();
+        return lowest(longTurns.stream()
+                        .filter(other -> other.warmup() && other.operations() > turn.operations())
+                        .toList())
+                .map(longer -> (turn.bytes() - longer.bytes()) / (1 - operations / (double) longer.operations()))
+                .map(share -> Math.clamp(share, 0, Math.min(turn.bytes(), Measured.JMH_BYTES / operations)))
+                .orElse(0.0);
     }
 
     /** The turns of the warm-up are long, so they show rare costs. The highest is left out, with what happens only once. */

@@ -31,7 +31,8 @@ import org.objectweb.asm.Opcodes;
 /**
  * Copies a class that JMH generated for a benchmark, with calls of {@link Fixtures} around those of {@code @Setup} and
  * {@code @TearDown} methods. JMH has no hook for that, and its profilers see a whole iteration. Fixtures of an iteration
- * are called through a {@link FixtureGate}. The code that JMH times is not changed.
+ * are called through a {@link FixtureGate}. JMH's handling of sampled times is marked too. The code that JMH times
+ * is not changed.
  */
 final class FixtureMarks {
     private static final List<String> ANNOTATIONS =
@@ -39,6 +40,10 @@ final class FixtureMarks {
 
     private static final String CONTROL = "org/openjdk/jmh/runner/InfraControl";
     private static final String COUNTERS = "Lorg/openjdk/jmh/annotations/AuxCounters;";
+
+    /** The classes in which JMH stores sampled times. They allocate tens of kilobytes in a turn. */
+    private static final List<String> SAMPLES =
+            List.of("org/openjdk/jmh/util/SampleBuffer", "org/openjdk/jmh/results/SampleTimeResult");
 
     /** Arguments of a fixture that are only valid during one of JMH's iterations. */
     private static final List<String> OF_A_TURN =
@@ -66,7 +71,7 @@ final class FixtureMarks {
     }
 
     /**
-     * Writes the copy, unless the benchmark has no fixtures.
+     * Writes the copy, unless there is nothing to mark.
      *
      * @param generated name of the class
      * @param folder that precedes the build on the class path
@@ -201,6 +206,13 @@ final class FixtureMarks {
                         teardown = true;
                     } else if (owner.equals(CONTROL) && method.equals("preSetup")) {
                         FixtureGate.call(mv, OwnIterations.class, "workBegins", "()V");
+                    }
+                    if (SAMPLES.contains(owner)) {
+                        marked = true;
+                        FixtureGate.call(mv, Fixtures.class, "beforeSamples", "()V");
+                        super.visitMethodInsn(opcode, owner, method, type, isInterface);
+                        FixtureGate.call(mv, Fixtures.class, "afterInvocation", "()V");
+                        return;
                     }
                     Optional<String> level = level(owner, method + type);
                     marked |= level.isPresent();

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongFunction;
 import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
 
@@ -151,6 +152,25 @@ class CountsCheckTest {
 
         assertThat(check(new AcceptedCounts(21, List.of(new Counted(STEP, bytes))), false))
                 .isInstanceOf(CountFinding.NotChecked.class);
+    }
+
+    /** JMH allocates in every turn, and a slower machine divides that among fewer operations. */
+    @Test
+    void bytesDoNotDependOnTheSpeedOfTheMachine() {
+        CountsCheck check = new CountsCheck(accepted(216, 7), 25, false);
+        for (int operations : new int[] {1, 3, 30, 300, 30_000}) {
+            for (int bytes : new int[] {208, 216, 224}) {
+                LongFunction<ProcessTurn> turn = count -> new ProcessTurn(
+                        0, count > operations, count, 1, 1, bytes + 400.0 / (double) count, Map.of("events", 7.0));
+
+                assertThat(check.check(
+                                STEP,
+                                any -> List.of(turn.apply(operations)),
+                                any -> Collections.nCopies(5, turn.apply(15L * operations))))
+                        .as("%d bytes in %d operations", bytes, operations)
+                        .isInstanceOf(bytes == 216 ? Same.class : Changed.class);
+            }
+        }
     }
 
     @Test

@@ -114,6 +114,11 @@ class JmhRaceTest {
                     assertThat(turn.cpuNanos()).isPositive();
                     assertThat(turn.wallNanos()).isPositive();
                 });
+                // An array has a header of 16 bytes.
+                assertThat(turns.subList(2, 8))
+                        .as("bytes of JMH in %s", benchmark.mode())
+                        .anyMatch(turn ->
+                                (turn.bytes() - (turn.side() == 0 ? 1016 : 3016)) * (double) turn.operations() < 2_000);
                 assertThat(turns).filteredOn(ProcessTurn::warmup).hasSize(2);
                 assertThat(turns.getLast().parts().containsKey("p99"))
                         .isEqualTo(benchmark.mode().equals("sample"));
