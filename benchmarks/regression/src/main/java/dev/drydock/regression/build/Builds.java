@@ -85,6 +85,20 @@ public final class Builds {
         }
     }
 
+    /**
+     * Returns the baseline for a command that saves its results. If it saves them to the file that it compares with, a
+     * second shard or a retry would otherwise compare the build with itself, and pass.
+     *
+     * @param named what {@link #baseline} returned for these words
+     */
+    public Baseline whenSaving(Path saveTo, Baseline named, String words, Build current) throws IOException {
+        boolean itself = !named.saved().isEmpty()
+                && named.saved().getLast().newBuild().equals(current.name())
+                && Files.exists(saveTo)
+                && Files.isSameFile(saveTo, path(words));
+        return itself ? saved(SavedBaseline.read(saveTo, words, options, Optional.of(current.name()))) : named;
+    }
+
     private Baseline ofContent(Path file, String words) throws IOException {
         BaselineKind kind;
         try {
@@ -94,7 +108,7 @@ public final class Builds {
         }
         return switch (kind) {
             case JAR -> new Baseline(Optional.of(finished(ofFile(words, "--against"))), List.of());
-            case RESULTS -> saved(SavedBaseline.read(file, words, options));
+            case RESULTS -> saved(SavedBaseline.read(file, words, options, Optional.empty()));
             case JMH_JSON ->
                 throw new InputException(
                         "--against " + words + " contains JMH's own results. Their times cannot be compared"

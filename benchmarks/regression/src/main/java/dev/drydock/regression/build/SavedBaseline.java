@@ -23,8 +23,12 @@ import java.util.Optional;
  */
 record SavedBaseline(String name, List<ComparedBenchmark> results) {
 
-    /** Reads the build that was measured last. */
-    static SavedBaseline read(Path file, String shown, BuildOptions options) {
+    /**
+     * Reads the build that was measured last.
+     *
+     * @param skipped the name of a build that counts only if the file has no other
+     */
+    static SavedBaseline read(Path file, String shown, BuildOptions options, Optional<String> skipped) {
         ResultFile.Contents contents;
         try {
             contents = ResultFile.read(file);
@@ -35,7 +39,11 @@ record SavedBaseline(String name, List<ComparedBenchmark> results) {
         if (contents.results().isEmpty()) {
             throw new InputException("--against " + shown + " must have results, but it has none.");
         }
-        String name = contents.results().getLast().newBuild();
+        String name = contents.results().reversed().stream()
+                .map(ComparedBenchmark::newBuild)
+                .filter(build -> !skipped.equals(Optional.of(build)))
+                .findFirst()
+                .orElseGet(skipped::orElseThrow);
         Map<Benchmark, ComparedBenchmark> last = new LinkedHashMap<>();
         contents.results().stream()
                 .filter(result -> result.newBuild().equals(name))

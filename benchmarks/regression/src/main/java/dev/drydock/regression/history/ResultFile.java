@@ -43,6 +43,11 @@ public final class ResultFile {
         this.path = path;
     }
 
+    /** Returns where the results are saved. */
+    public Path path() {
+        return path;
+    }
+
     /**
      * Opens a file for adding results, and creates it if it does not exist. Call it before measuring, to find out early
      * if results cannot be saved.

@@ -89,6 +89,29 @@ class SavedBaselineTest {
     }
 
     @Test
+    void aRetryThatSavesToItsBaselineIsNotComparedWithItself() throws Exception {
+        Builds builds = repository.builds();
+        Path file = repository.folder().resolve("saved.jsonl");
+        Build parent = builds.baseline("HEAD").build().orElseThrow();
+        Repository.jar(repository.folder().resolve("bench.jar"), "slower");
+        Build current = builds.current();
+        save(current.name(), 2, "Queue.add");
+        assertThat(builds.whenSaving(file, saved(), "saved.jsonl", current).build())
+                .as("the only build")
+                .contains(current);
+
+        save(parent.name(), 1, "Queue.add", "Queue.poll");
+        save(current.name(), 2, "Queue.add");
+        Baseline retry = builds.whenSaving(file, saved(), "saved.jsonl", current);
+
+        assertThat(retry.build()).contains(parent);
+        assertThat(retry.saved()).hasSize(2);
+        assertThat(builds.whenSaving(place.resolve("other.jsonl"), saved(), "saved.jsonl", current)
+                        .build())
+                .contains(current);
+    }
+
+    @Test
     void aJarIsMeasuredAgainWhileItIsTheSame() throws Exception {
         Path jar = repository.folder().resolve("lib/new.jar");
         Repository.jar(jar, "one");

@@ -66,8 +66,9 @@ final class BenchSession {
         DecisionRule rule = rule();
         warn();
         Optional<ResultFile> file = answers.file();
-        Baseline baseline = builds.baseline(against);
+        Baseline named = builds.baseline(against);
         Build after = builds.current();
+        Baseline baseline = file.isPresent() ? builds.whenSaving(file.get().path(), named, against, after) : named;
         if (baseline.build()
                 .filter(before -> before.classPath().equals(after.classPath()))
                 .isPresent()) {
