@@ -106,7 +106,7 @@ public final class BlockHtml {
                         th(heading(columns.get(at)))
                                 .attr("scope", "col")
                                 .condAttr(drawn.get(at), "colspan", "2")
-                                .withCondClass(columns.get(at).kind() == Column.Kind.TEXT, "words"),
+                                .withCondClass(!classes(columns.get(at)).isEmpty(), classes(columns.get(at))),
                         at == after ? th(title).attr("scope", "col") : PageFrame.nothing()));
         DomContent rows = each(
                 IntStream.range(0, table.rows().size()).boxed().toList(),
@@ -133,9 +133,14 @@ public final class BlockHtml {
         return th(content(cell, true)).attr("scope", "row");
     }
 
+    private static String classes(Column column) {
+        return ((column.kind() == Column.Kind.TEXT ? "words" : "") + (column.spare() ? " spare" : "")).strip();
+    }
+
     private DomContent cell(Cell cell, Column column) {
         boolean words = column.kind() == Column.Kind.TEXT;
-        String classes = ((words ? cell.text().length() > LONGEST_LINE ? "words long " : "words " : "")
+        String classes = (classes(column)
+                        + (words && cell.text().length() > LONGEST_LINE ? " long " : " ")
                         + Cells.status(cell).map(RunOutcome::styleClass).orElse(""))
                 .strip();
         return td(content(cell, words)).withCondClass(!classes.isEmpty(), classes);

@@ -18,6 +18,7 @@ import static j2html.TagCreator.summary;
 import static j2html.TagCreator.text;
 import static j2html.TagCreator.ul;
 
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Circumstance;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.LiveComparison.OfVariant;
@@ -31,6 +32,7 @@ import j2html.tags.DomContent;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Sections that compare a live run with its simulation and show the load of the machine. */
 public final class LiveSection {
@@ -118,16 +120,15 @@ public final class LiveSection {
     }
 
     private static DomContent variant(OfVariant variant, LiveComparison comparison) {
-        boolean open = comparison.variants().size() == 1 || !isInside(variant);
         DomContent table = new BlockHtml().of(LiveTables.measures(variant, comparison.confidence()));
         if (comparison.variants().size() == 1) {
             return div(h3("All measures"), table);
         }
-        return details(summary(variant.settings()), table).withCondOpen(open);
-    }
-
-    private static boolean isInside(OfVariant variant) {
-        return variant.measures().stream().allMatch(each -> each.status() == LiveComparison.Status.INSIDE);
+        long outside = Stream.concat(variant.measures().stream(), variant.faults().stream())
+                .filter(each -> each.status() == LiveComparison.Status.OUTSIDE)
+                .count();
+        String remark = outside == 0 ? "" : " (" + CountText.of(outside, "measure") + " out of tolerance)";
+        return details(summary(variant.settings() + remark), table);
     }
 
     private static DomContent suggestions(LiveComparison comparison) {
