@@ -6,7 +6,7 @@ import dev.drydock.live.plan.RegistryPlan;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.balance.Randomness;
 import dev.drydock.sim.fault.FaultPlan;
-import dev.drydock.sim.fault.FaultSchedule;
+import dev.drydock.sim.fault.RecurringFaults;
 import dev.drydock.sim.operator.Agenda;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +32,7 @@ import java.util.function.Function;
 public record RunPlan(
         List<Member> members,
         Optional<Group> group,
-        SortedMap<String, FaultSchedule<ServerMeans>> serverFaults,
+        SortedMap<String, RecurringFaults<?, ServerMeans>> serverFaults,
         Window window,
         boolean proof,
         Function<String, ? extends Randomness> streams,

@@ -68,10 +68,10 @@ final class RunWorld implements World {
         }
     }
 
-    /** Nanoseconds since the beginning of the run; 0 before it. */
+    /** Nanoseconds since the beginning of the run; 0 before it, and until timers run, so that a late start does not move them. */
     @Override
     public long now() {
-        return Math.max(0, System.nanoTime() - startNanos);
+        return runner == null ? 0 : Math.max(0, System.nanoTime() - startNanos);
     }
 
     @Override

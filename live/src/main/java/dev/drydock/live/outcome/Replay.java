@@ -327,7 +327,7 @@ final class Replay {
         }
         Disruption disruption = nodes.contains(process)
                 ? Disruption.ofNodes(kind, List.of(List.of(name)))
-                : Disruption.of(Disruption.Target.SERVERS, kind, "");
+                : Disruption.of(Disruption.Target.SERVERS, kind, name.substring(0, name.lastIndexOf('.') + 1));
         open(now, key, kind + " " + name, disruption);
     }
 

@@ -3,18 +3,26 @@ package dev.drydock.live.conduct;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.engine.server.Condition;
+import dev.drydock.engine.server.ServerMeans;
 import dev.drydock.engine.server.Trouble;
 import dev.drydock.live.fleet.FleetProcess;
 import dev.drydock.live.fleet.ProcessAddress;
+import dev.drydock.live.http.Draws;
 import dev.drydock.live.outcome.ControllerAction;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.BalancerPart.ServerPlace;
 import dev.drydock.live.plan.Delays;
 import dev.drydock.live.service.TestServers;
+import dev.drydock.record.Disruption;
 import dev.drydock.sim.fault.NodeMeans;
+import dev.drydock.sim.fault.RecurringFaults;
+import dev.drydock.sim.random.Distribution;
+import dev.drydock.sim.random.RandomStream;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -23,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LiveServersTest {
+    private static final long SECOND = 1_000_000_000;
     private static final Address NOWHERE = new Address("127.0.0.1", 9);
     private static final ProcessAddress AT = new ProcessAddress(NOWHERE, NOWHERE, NOWHERE, "");
 
@@ -69,6 +78,67 @@ class LiveServersTest {
 
     private String listed() {
         return ports.lastBody("api-b1", "/control/servers").get("listed").toString();
+    }
+
+    @Test
+    void aFaultThatDoesNotBeginDuringTheLoadIsMissing() throws InterruptedException {
+        // The controller is so far behind that the load is over when the first fault begins.
+        RunWorld world = new RunWorld(System.nanoTime() - 3 * SECOND, name -> new Draws(1));
+        Crashes faults = new Crashes(2 * SECOND, SECOND, 5 * SECOND);
+        faults.start(world, servers);
+        world.runUntil(2 * SECOND);
+
+        assertThat(LiveServers.missing(faults, 2 * SECOND))
+                .satisfiesExactly(
+                        planned -> assertThat(planned).startsWith("crash is planned for 5"),
+                        delayed -> assertThat(delayed).isEqualTo("crash s1 was delayed until after the load"));
+        assertThat(LiveServers.missing(faults, Long.MAX_VALUE)).hasSize(1);
+    }
+
+    private record Once(Distribution at, Optional<Distribution> every, Optional<Distribution> lasting)
+            implements RecurringFaults.Recurring {}
+
+    /** Crashes of the first server, which are only recorded. */
+    private static final class Crashes extends RecurringFaults<Once, ServerMeans> {
+        Crashes(long end, long... times) {
+            super(
+                    LongStream.of(times)
+                            .mapToObj(at -> new Once(Distribution.constant(at), Optional.empty(), Optional.empty()))
+                            .toList(),
+                    "servers",
+                    number -> new RandomStream(1),
+                    end);
+        }
+
+        @Override
+        protected List<Integer> select(Once fault, RandomStream random) {
+            return List.of(0);
+        }
+
+        @Override
+        protected String text(Once fault, String who) {
+            return "crash " + who;
+        }
+
+        @Override
+        protected Disruption disruption(Once fault) {
+            return Disruption.of(Disruption.Target.SERVERS, Disruption.CRASH, "");
+        }
+
+        @Override
+        protected String planned(Once fault) {
+            return "crash";
+        }
+
+        @Override
+        protected String name(int victim) {
+            return "s1";
+        }
+
+        @Override
+        protected Runnable begin(Once fault, List<Integer> hit, String what) {
+            return () -> {};
+        }
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drydock.engine.Timer;
 import dev.drydock.live.http.Draws;
-import dev.drydock.live.service.HangGuard;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -17,12 +16,9 @@ class RunWorldTest {
     private final List<String> done = new ArrayList<>();
 
     /** Sets timers in a new world whose clock still shows 0, so that their times are exact. */
-    private void beforeTheStart(Runnable setTimers) throws Exception {
-        HangGuard.withGrowingLimit(10 * MILLI, lead -> {
-            world = new RunWorld(System.nanoTime() + lead, name -> new Draws(1));
-            setTimers.run();
-            return world.now() == 0;
-        });
+    private void beforeTheStart(Runnable setTimers) {
+        world = new RunWorld(System.nanoTime(), name -> new Draws(1));
+        setTimers.run();
     }
 
     private Timer after(long millis, String what) {
@@ -63,6 +59,16 @@ class RunWorldTest {
 
         assertThat(done).containsExactly("again");
         assertThat(timers.getLast().isArmed()).isFalse();
+    }
+
+    @Test
+    void aLateStartDoesNotMoveWhatWasPlannedBeforehand() throws InterruptedException {
+        world = new RunWorld(System.nanoTime() - 1_000 * MILLI, name -> new Draws(1));
+        after(10, "planned");
+
+        world.runUntil(20 * MILLI);
+
+        assertThat(done).containsExactly("planned");
     }
 
     @Test

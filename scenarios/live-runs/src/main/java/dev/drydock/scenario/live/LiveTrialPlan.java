@@ -24,7 +24,7 @@ import dev.drydock.record.Circumstance;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.scenario.live.LiveTrials.LiveOptions;
 import dev.drydock.sim.cluster.ClusterSpec;
-import dev.drydock.sim.fault.FaultSchedule;
+import dev.drydock.sim.fault.RecurringFaults;
 import dev.drydock.sim.measure.MeasureSpec;
 import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.random.RandomStreams;
@@ -169,8 +169,11 @@ final class LiveTrialPlan {
         containers.ifPresent(neighbours -> members.addAll(neighbours.at(addresses, members.size())));
         MeasureSpec measure = measure();
         RandomStreams streams = new RandomStreams(seed);
-        SortedMap<String, FaultSchedule<ServerMeans>> serverFaults = new TreeMap<>();
-        services.forEach(service -> serverFaults.put(service.name(), service.faults(streams)));
+        SortedMap<String, RecurringFaults<?, ServerMeans>> serverFaults = new TreeMap<>();
+        for (ServiceMembers service : services) {
+            serverFaults.put(
+                    service.name(), service.faults(streams, serverFaults.isEmpty() ? "" : service.name() + "."));
+        }
         return new RunPlan(
                 members,
                 group.map(nodes -> nodes.plan(streams)),

@@ -357,16 +357,20 @@ final class ServiceMembers {
         return proxy;
     }
 
-    /** The faults of its servers, which are those of a simulated trial with the same seed. */
-    ServerFaults faults(RandomStreams streams) {
-        return new ServerFaults(spec, "", measure.durationNanos(), streams::stream);
+    /**
+     * The faults of its servers, which are those of a simulated trial with the same seed.
+     *
+     * @param prefix of its servers' names in the record
+     */
+    ServerFaults faults(RandomStreams streams, String prefix) {
+        return new ServerFaults(spec, prefix, measure.durationNanos(), streams::stream);
     }
 
     /** The condition of each server after the faults that begin at time 0. */
     private List<Condition> initialConditions() {
         List<Condition> conditions =
                 new ArrayList<>(Collections.nCopies(serverNames().size(), Condition.WELL));
-        faults(new RandomStreams(seed)).start(new Simulation(seed), changed -> changed.forEach(conditions::set));
+        faults(new RandomStreams(seed), "").start(new Simulation(seed), changed -> changed.forEach(conditions::set));
         return conditions;
     }
 

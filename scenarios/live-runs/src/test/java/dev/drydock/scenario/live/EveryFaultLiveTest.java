@@ -141,7 +141,7 @@ class EveryFaultLiveTest {
                             options(proxy),
                             Optional.empty(),
                             Optional.empty())
-                    .faults(new RandomStreams(1))
+                    .faults(new RandomStreams(1), "")
                     .start(clock, changed -> sent.addAll(changed.values()));
             clock.runUntil(spec.measure().durationNanos());
 

@@ -41,7 +41,7 @@ class LiveTrialPlanTest {
     private static final LiveOptions OPTIONS = new LiveOptions(
             Security.Mode.PLAIN, false, true, ServerPart.Manner.SLEEP, Limits.NONE, Optional.empty(), List.of());
 
-    private static RunPlan planned(TrialSpec spec) {
+    static RunPlan planned(TrialSpec spec) {
         LiveTrialPlan plan = new LiveTrialPlan(spec, 1, OPTIONS);
         return plan.plan(IntStream.range(11, 11 + plan.processes())
                 .mapToObj(host -> new Address("198.18.7." + host, 7_000))
