@@ -183,6 +183,22 @@ class CalibrateTruthTest {
 
     @Test
     @Tag("simulation")
+    void aModelOnTheCommandLineReplacesTheCopyInAFolder() throws Exception {
+        Path scenario = file("scenario", HEAD + SLOW + "expect: [sojourn.p50 < 300ms]");
+        Path first = folder.resolve("first");
+        drydock("run", scenario, "--model", file("model", SLOW_TRUTH), "--out", first, "--no-report");
+        Path slower = file("model", SLOW_TRUTH.replace("55ms", "80ms"));
+
+        assertThat(drydock("run", first, "--out", folder.resolve("same"), "--no-report")
+                        .status())
+                .isZero();
+        assertThat(drydock("run", first, "--model", slower, "--out", folder.resolve("new"), "--no-report", "--no-cure")
+                        .status())
+                .isEqualTo(1);
+    }
+
+    @Test
+    @Tag("simulation")
     void noServiceIsJudgedInPlaceOfAnother() throws Exception {
         String head = HEAD.replace("trials: 2", "trials: 4");
         String api = SERVICE.formatted("{ constant: 200/s }", "1ms..3ms", "speed: 1", "round-robin");

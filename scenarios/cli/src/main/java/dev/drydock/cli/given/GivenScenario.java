@@ -99,12 +99,24 @@ public record GivenScenario(Path file, ScenarioText source, ScenarioText text, O
      */
     public ScenarioRun toRun(List<Setting> settings, Protocols protocols) {
         try {
-            ScenarioRun read = ScenarioRun.of(text, after(settings), protocols).writtenAs(source);
+            ScenarioRun read = ScenarioRun.of(textWith(settings), after(settings), protocols)
+                    .writtenAs(source);
             return run.isEmpty() ? read : read.withoutRemarks();
         } catch (Mistakes wrong) {
             checkRecord(protocols);
             throw run.isEmpty() ? pointingToImport(file, wrong) : wrong;
         }
+    }
+
+    /** A model that is given with its whole path is the file as it is now, even if the run has a copy under that name. */
+    private ScenarioText textWith(List<Setting> typed) {
+        if (run.isEmpty() || typed.stream().noneMatch(setting -> setting.path().equals("model"))) {
+            return text;
+        }
+        return new ScenarioText(text.name(), text.text(), (name, kind) -> {
+            Path found = text.files().locate(name, kind);
+            return kind == ScenarioFiles.Kind.MODEL && name.isAbsolute() ? name : found;
+        });
     }
 
     /** Replaces the errors of a file that should be imported; they could quote its secrets. A table has other uses too. */
