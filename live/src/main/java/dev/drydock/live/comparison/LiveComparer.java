@@ -120,13 +120,21 @@ public final class LiveComparer {
         reasons.addAll(store.map(RealStore::suggestions).orElse(proxySuggestions));
         WarmUp.of(simulated, measured, input.measured().warmupNanos()).ifPresent(reasons::add);
         boolean paired = VariantMatching.nameServicesAlike(input.simulated(), input.measured());
+        boolean whole = !input.measured().interrupted()
+                || measured.trials().stream()
+                        .allMatch(trial ->
+                                trial.simulatedNanos() >= input.measured().durationOf(measured));
+        if (!whole) {
+            incomplete.add((label.isEmpty() ? "The" : label + ": the")
+                    + " live trial was stopped early, so its measures get no interval.");
+        }
         return new OfVariant(
                 label,
                 simulated.trialsDone(),
                 measured.trialsDone(),
                 paired ? Distributions.of(simulated, measured) : List.of(),
-                paired ? explained(compared.measures(), reasons) : List.of(),
-                explained(compared.faults(), reasons),
+                paired ? explained(compared.measures(), whole, reasons) : List.of(),
+                explained(compared.faults(), whole, reasons),
                 SplitTrials.of(measured, tolerances, CONFIDENCE));
     }
 
@@ -138,10 +146,27 @@ public final class LiveComparer {
                 .toList();
     }
 
-    private static List<Compared> explained(List<Compared> all, List<Suggestion> reasons) {
+    private static List<Compared> explained(List<Compared> all, boolean whole, List<Suggestion> reasons) {
         return all.stream()
+                .map(each -> whole ? each : undecided(each))
                 .map(each -> each.status() == Status.INSIDE ? each : each.because(why(each, reasons)))
                 .toList();
+    }
+
+    /** A part of a trial says nothing about whole ones. */
+    private static Compared undecided(Compared compared) {
+        return new Compared(
+                compared.name(),
+                compared.unit(),
+                compared.simulated(),
+                compared.measured(),
+                compared.basis(),
+                compared.apart() == null
+                        ? null
+                        : Differences.withoutInterval(compared.apart().value(), CONFIDENCE),
+                compared.tolerance(),
+                Status.UNDECIDED,
+                List.of());
     }
 
     private static List<String> why(Compared compared, List<Suggestion> reasons) {

@@ -33,10 +33,12 @@ final class VariantMatching {
         return -1;
     }
 
-    /** Returns the same variant of another run. */
+    /** Returns the same variant of another run; empty if either run was stopped before it had a trial of it. */
     static Optional<VariantRecord> in(RunRecord run, VariantRecord variant) {
         int place = place(run, variant);
-        return place < 0 ? Optional.empty() : Optional.of(run.variants().get(place));
+        return place < 0 || variant.trialsDone() == 0
+                ? Optional.empty()
+                : Optional.of(run.variants().get(place)).filter(same -> same.trialsDone() > 0);
     }
 
     /** Returns what distinguishes a variant from the others of its run; empty for the only one. */

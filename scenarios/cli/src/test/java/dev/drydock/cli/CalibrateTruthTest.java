@@ -5,10 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import dev.drydock.cli.stored.Lab;
+import dev.drydock.protocol.balance.PolicyProvider;
 import dev.drydock.record.LiveComparison.OfVariant;
+import dev.drydock.record.LiveComparison.Status;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.LiveRecord.Sampled;
+import dev.drydock.record.RunRecord;
+import dev.drydock.record.RunRecordBuilder;
+import dev.drydock.record.VariantRecord;
+import dev.drydock.record.VariantRecordBuilder;
 import dev.drydock.record.files.LiveFiles;
+import dev.drydock.record.files.RunFolder;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
 import dev.drydock.sim.random.Distribution;
@@ -195,6 +203,92 @@ class CalibrateTruthTest {
         assertThat(drydock("run", first, "--model", slower, "--out", folder.resolve("new"), "--no-report", "--no-cure")
                         .status())
                 .isEqualTo(1);
+    }
+
+    @Test
+    @Tag("simulation")
+    void serversThatGetOnlySomeSizesOfWorkDoNotStandForAll() throws Exception {
+        String bySize = SERVICE.formatted(
+                "{ poisson: 100/s }",
+                "{ empirical: [10ms, 12ms, 14ms, 200ms] }",
+                "faults: [{ at: 4s, for: 200ms, slow: s2, factor: 2 }]",
+                "{ sita: { cutoffs: 50ms } }");
+
+        assertThat(check(bySize, "{}", 0)).contains("work");
+    }
+
+    @Test
+    @Tag("simulation")
+    void aStoppedTrialIsFittedToItsOwnPartAndJudgesNothing() throws Exception {
+        String drift = "drift: [{ at: 6s, speed: 1 }, { at: 7s, speed: 0.5 }]";
+        String text = HEAD.replace("trials: 2", "trials: 1")
+                + SERVICE.formatted("{ poisson: 30/s }", "50ms", drift, "random")
+                + "sweep: { services.api.servers.cores: [8, 9] }";
+        LiveFiles live = PretendedLiveRun.write(file("part", text), file("truth", "{}"), folder.resolve("live"), 0);
+        Path whole = file("whole", text.replace("5s", "30s").replace("trials: 1", "trials: 8"));
+        RunRecord run = live.folder().read();
+        VariantRecord stopped = VariantRecordBuilder.builder(run.variants().getFirst())
+                .durationNanos(30_000_000_000L)
+                .build();
+        VariantRecord notBegun = VariantRecordBuilder.builder(run.variants().getLast())
+                .trialsDone(0)
+                .trials(List.of())
+                .summary(List.of())
+                .build();
+        live.folder()
+                .write(RunRecordBuilder.builder(run)
+                        .variants(List.of(stopped, notBegun))
+                        .scenario(PretendedLiveRun.LOADER.print(PretendedLiveRun.load(whole, null)))
+                        .durationNanos(30_000_000_000L)
+                        .interrupted(true)
+                        .build());
+
+        assertThat(drydock("calibrate", live.folder().path()).out()).contains("work: 50ms");
+        Done compared = compare(live, whole, "{}");
+        assertThat(compared.status()).as(compared.err()).isZero();
+        assertThat(compared.err()).containsPattern("not compared.*9'");
+        assertThat(live.comparison().orElseThrow().suggestions()).isEmpty();
+        assertThat(live.comparison().orElseThrow().variants().getFirst().measures())
+                .isNotEmpty()
+                .allMatch(each -> each.status() == Status.UNDECIDED);
+    }
+
+    @Test
+    @Tag("simulation")
+    void aSweepOfDataFilesIsReadFromTheirCopies() throws Exception {
+        Files.writeString(folder.resolve("a.csv"), "5ms\n10ms\n");
+        Files.writeString(folder.resolve("b.csv"), "20ms\n30ms\n");
+        String text = SERVICE.formatted("{ poisson: 30/s }", "{ empirical: a.csv }", "speed: 1", "random")
+                + "sweep: { services.api.work.empirical: [a.csv, b.csv] }";
+
+        assertThat(check(text, "{}", 0)).containsExactly("latency");
+        LiveFiles live = new LiveFiles(new RunFolder(folder.resolve("live1")));
+        assertThat(compare(live, folder.resolve("scenario.yaml"), "{}").err()).isEmpty();
+        assertThat(drydock("compare-live", live.folder().path()).err()).isEmpty();
+    }
+
+    @Test
+    @Tag("simulation")
+    void aRunWithAPlugInIsComparedWithoutItsCode() throws Exception {
+        Path plugin = folder.resolve("mine");
+        Files.writeString(
+                Files.createDirectories(plugin.resolve("META-INF/services")).resolve(PolicyProvider.class.getName()),
+                Lab.Even.class.getName());
+        Path scenario = file("scenario", HEAD + SLOW.replace("random", "mine"));
+        Path live = folder.resolve("live");
+        for (Path out : List.of(live, folder.resolve("simulated"))) {
+            drydock("run", scenario, "--plugin", plugin, "--out", out, "--no-report");
+        }
+        new LiveFiles(new RunFolder(live))
+                .write(new LiveRecord("Simulator", List.of(), List.of(), List.of(), List.of()));
+
+        Done compared = drydock("compare-live", live, "--simulated", folder.resolve("simulated"));
+        Done calibrated = drydock("calibrate", live);
+
+        assertThat(compared.status()).as(compared.err()).isZero();
+        assertThat(calibrated.status()).isEqualTo(2);
+        assertThat(List.of(compared.err(), calibrated.err()))
+                .allSatisfy(err -> assertThat(err).containsIgnoringWhitespaces("does not load plug-ins"));
     }
 
     @Test

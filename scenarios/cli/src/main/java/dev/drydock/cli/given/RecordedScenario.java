@@ -6,7 +6,9 @@ import dev.drydock.record.files.LiveFiles;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.load.ScenarioLoader;
+import dev.drydock.scenario.run.StoredInputs;
 import dev.drydock.scenario.text.Mistakes;
+import dev.drydock.scenario.text.ScenarioFiles;
 import dev.drydock.scenario.text.ScenarioText;
 import java.util.List;
 
@@ -14,15 +16,35 @@ import java.util.List;
 public final class RecordedScenario {
     private RecordedScenario() {}
 
-    /** Returns the resolved scenario of a run with its variants. */
-    public static ScenarioLoader.Loaded loaded(RunRecord run, RunFolder folder, Protocols protocols) {
+    /** Returns the files that the scenario of a run names: its copies, or else those beside its record. */
+    public static ScenarioFiles files(RunFolder folder) {
+        return StoredInputs.of(folder)
+                .filesOnDemand(ScenarioFiles.beside(folder.file(RunFolder.RUN).toString()));
+    }
+
+    /**
+     * Returns the resolved scenario of a run with its variants; for a live run, without the models that it sweeps.
+     *
+     * @param live the live run whose copies of files also serve its simulation
+     */
+    public static ScenarioLoader.Loaded loaded(RunRecord run, RunFolder folder, RunFolder live, Protocols protocols) {
+        ScenarioText text = new ScenarioText(
+                folder.file(RunFolder.RUN).toString(),
+                run.scenario(),
+                StoredInputs.of(folder).filesOnDemand(files(live)));
+        ScenarioLoader loader = new ScenarioLoader(protocols);
         try {
-            return new ScenarioLoader(protocols)
-                    .load(new ScenarioText(folder.file(RunFolder.RUN).toString(), run.scenario()), List.of());
+            return new LiveFiles(folder).isLive()
+                    ? loader.loadUnmodelled(text, List.of())
+                    : loader.load(text, List.of());
         } catch (Mistakes e) {
-            throw new InputException("the scenario in " + folder.file(RunFolder.RUN)
-                    + " is not supported by this version of Drydock: "
-                    + e.all().getFirst().message());
+            RunPlugins plugins = new RunPlugins(new GivenRun(folder, run));
+            throw new InputException(
+                    plugins.names().isEmpty()
+                            ? "the scenario in " + text.name() + " is not supported by this version of Drydock: "
+                                    + e.all().getFirst().message()
+                            : "the scenario in " + text.name() + " needs " + plugins.named()
+                                    + ", but this command does not load plug-ins");
         }
     }
 

@@ -86,7 +86,7 @@ public final class CalibrateCommand implements Callable<Integer>, StopsImmediate
         RunRecord run = folder.read();
         LiveRecord live = RecordedScenario.live(folder);
         Protocols protocols = Protocols.builtIn();
-        Loaded loaded = RecordedScenario.loaded(run, folder, protocols);
+        Loaded loaded = RecordedScenario.loaded(run, folder, folder, protocols);
         GroupCalibration group = new GroupCalibration(
                 new LiveFiles(folder).counters(),
                 GroupLoads.of(loaded.variants(), protocols, each -> Console.warn(spec.commandLine(), each)),
@@ -123,9 +123,9 @@ public final class CalibrateCommand implements Callable<Integer>, StopsImmediate
             Path file = Files.createTempFile("drydock-model", ".yaml");
             try {
                 Files.writeString(file, model);
-                ScenarioFiles files = (path, kind) -> kind == ScenarioFiles.Kind.MODEL
-                        ? file
-                        : ScenarioFiles.beside(name).locate(path, kind);
+                ScenarioFiles stored = RecordedScenario.files(folder);
+                ScenarioFiles files =
+                        (path, kind) -> kind == ScenarioFiles.Kind.MODEL ? file : stored.locate(path, kind);
                 return new ScenarioLoader(protocols)
                         .load(new ScenarioText(name, run.scenario(), files), List.of(Setting.parse("model=fitted")));
             } finally {

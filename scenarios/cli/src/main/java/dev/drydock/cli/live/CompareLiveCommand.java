@@ -44,6 +44,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -117,16 +118,16 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
 
         checkVariants(measured, model);
         LiveComparison comparison;
-        try (PendingFolder files = PendingFolder.in(folder, warning -> Console.warn(spec.commandLine(), warning))) {
+        Consumer<String> warn = warning -> Console.warn(spec.commandLine(), warning);
+        try (PendingFolder files = PendingFolder.in(folder, warn)) {
             LiveResults beside =
-                    LiveComparisons.renew(folder, model, files.files(), Protocols.builtIn(), wanted(measured));
+                    LiveComparisons.renew(folder, model, files.files(), Protocols.builtIn(), wanted(measured), warn);
             comparison = beside.comparison().orElseThrow();
             if (copies) {
                 RunFolder.create(files.files().file(LiveFiles.SIMULATED))
                         .write(beside.simulated().orElseThrow());
             }
-            Reports.write(measured, Optional.of(beside), files.files())
-                    .ifPresent(warning -> Console.warn(spec.commandLine(), warning));
+            Reports.write(measured, Optional.of(beside), files.files()).ifPresent(warn);
             files.commit(name -> RunFile.FIGURE.has(name) || (copies && RunFile.SIMULATED.has(name)));
         }
         print(measured, comparison, folder);
@@ -154,8 +155,8 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
         List<VariantRecord> theirs = model.read().variants();
         List<String> lacking = IntStream.range(0, measured.variants().size())
                 .filter(i -> theirs.stream()
-                        .noneMatch(each -> each.settings()
-                                .equals(measured.variants().get(i).settings())))
+                        .noneMatch(
+                                each -> areComparable(each, measured.variants().get(i))))
                 .mapToObj(VariantNames.labels(measured)::get)
                 .toList();
         if (lacking.size() == measured.variants().size()) {
@@ -163,7 +164,11 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
                     + " has none; simulate the scenario with the same sweep");
         }
         lacking.forEach(label ->
-                Console.warn(spec.commandLine(), "not compared: the simulated run has no variant '" + label + "'"));
+                Console.warn(spec.commandLine(), "not compared: one of the runs has no trial of '" + label + "'"));
+    }
+
+    private static boolean areComparable(VariantRecord one, VariantRecord other) {
+        return one.settings().equals(other.settings()) && one.trialsDone() > 0 && other.trialsDone() > 0;
     }
 
     private Tolerances wanted(RunRecord measured) {

@@ -4,6 +4,7 @@ import dev.drydock.cli.given.RecordedScenario;
 import dev.drydock.live.comparison.LiveComparer;
 import dev.drydock.live.comparison.ModelAssumptions;
 import dev.drydock.live.comparison.Tolerances;
+import dev.drydock.protocol.InputException;
 import dev.drydock.record.History;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.LiveRecord;
@@ -15,7 +16,9 @@ import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.live.HostMeasurements;
 import dev.drydock.scenario.model.WorldModel;
 import dev.drydock.scenario.run.Records;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Compares a live run with a simulated one, both read from their files. */
 final class LiveComparisons {
@@ -49,21 +52,29 @@ final class LiveComparisons {
      * @param to output folder
      */
     static LiveResults renew(
-            RunFolder folder, RunFolder simulated, RunFolder to, Protocols protocols, Tolerances tolerances) {
+            RunFolder folder,
+            RunFolder simulated,
+            RunFolder to,
+            Protocols protocols,
+            Tolerances tolerances,
+            Consumer<String> warn) {
         LiveFiles files = new LiveFiles(folder);
         RunRecord measured = folder.read();
         RunRecord model = simulated.read();
         LiveRecord live = RecordedScenario.live(folder);
-        LiveComparer.Input both = new LiveComparer.Input(
-                model,
-                measured,
-                files.blocks(),
-                live,
-                WorldModel.assumed(
-                        measured,
-                        RecordedScenario.loaded(measured, folder, protocols),
-                        RecordedScenario.loaded(model, simulated, protocols),
-                        protocols));
+        ModelAssumptions assumed;
+        try {
+            assumed = WorldModel.assumed(
+                    measured,
+                    RecordedScenario.loaded(measured, folder, folder, protocols),
+                    RecordedScenario.loaded(model, simulated, folder, protocols),
+                    protocols);
+        } catch (InputException unreadable) {
+            // The verdicts need only the records.
+            warn.accept("possible causes are left out: " + unreadable.getMessage());
+            assumed = new ModelAssumptions(List.of(), any -> true);
+        }
+        LiveComparer.Input both = new LiveComparer.Input(model, measured, files.blocks(), live, assumed);
         LiveComparison comparison = LiveComparer.of(both, tolerances);
         new LiveFiles(to).write(comparison);
         return new LiveResults(live, Optional.of(model), Optional.of(comparison));

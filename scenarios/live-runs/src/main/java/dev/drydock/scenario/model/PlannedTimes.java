@@ -4,6 +4,7 @@ import dev.drydock.engine.server.Discipline;
 import dev.drydock.live.calibration.Calibration.Given;
 import dev.drydock.live.calibration.Calibration.Service;
 import dev.drydock.live.plan.Delays;
+import dev.drydock.protocol.balance.Policy.Hears;
 import dev.drydock.record.Disruption;
 import dev.drydock.record.LiveRecord.Kind;
 import dev.drydock.record.LiveRecord.Sampled;
@@ -72,6 +73,7 @@ public final class PlannedTimes {
         String name = service.name();
         Set<String> faulted = new HashSet<>();
         boolean traced = false;
+        boolean bySize = false;
         // 0 for a server whose times are not the service's own work at one speed.
         Map<String, Double> speeds = new HashMap<>();
         for (ServiceSpec each : loaded.variants().stream()
@@ -79,6 +81,8 @@ public final class PlannedTimes {
                 .filter(other -> other.name().equals(name))
                 .toList()) {
             traced |= each.traffic().filter(TrafficSpec::containsWork).isPresent();
+            bySize |= each.balancer().policies().stream()
+                    .anyMatch(policy -> policy.hears().contains(Hears.WORK));
             List<ServerSpec> servers = each.servers().servers();
             each.servers().faults().stream()
                     .flatMap(fault -> fault.servers().candidates(servers).stream())
@@ -93,7 +97,11 @@ public final class PlannedTimes {
                         (one, other) -> one.equals(other) ? one : 0);
             }
         }
-        speeds.entrySet().removeIf(each -> each.getValue() == 0 || faulted.contains(each.getKey()));
+        boolean onlySome = speeds.entrySet().removeIf(each -> each.getValue() == 0 || faulted.contains(each.getKey()));
+        if (onlySome && bySize) {
+            // A policy that sees the work of a request may have sent these servers only small or only large ones.
+            speeds.clear();
+        }
         String prefix = MeasuredLoad.prefix(loaded.scenario().services(), name);
         return new Service(
                 name,

@@ -19,11 +19,14 @@ final class SimulatedWork implements ServiceWitness {
     private final Map<String, Map<String, Timings>> services = new TreeMap<>();
     private final Map<String, Long> attempts = new TreeMap<>();
     private ServicesSpec running;
+    private long stoppedNanos;
 
-    /** Simulates a trial, if it has services, and adds its times. */
+    /** Simulates a trial, if it has services, and adds its times up to where the live trial was stopped. */
     void add(TrialSpec spec, TrialRecord live) {
         if (spec.services().isPresent()) {
             running = spec.services().get();
+            stoppedNanos =
+                    live.simulatedNanos() < running.measure().durationNanos() ? live.simulatedNanos() : Long.MAX_VALUE;
             Trials.of(spec, live.seed(), null, null, this).run(live.seed(), live.number(), () -> false);
         }
     }
@@ -51,16 +54,20 @@ final class SimulatedWork implements ServiceWitness {
         return service + "-" + ServerSpec.name(server);
     }
 
+    private boolean isTimed(long now) {
+        return now >= running.measure().warmupNanos() && now < stoppedNanos;
+    }
+
     @Override
     public void decided(long now, int service, int request, Decision decision) {
-        if (now >= running.measure().warmupNanos()) {
+        if (isTimed(now)) {
             attempts.merge(process(running.services().get(service).name(), decision.chosen()), 1L, Long::sum);
         }
     }
 
     @Override
     public void worked(long now, int service, int server, long nanos) {
-        if (now >= running.measure().warmupNanos()) {
+        if (isTimed(now)) {
             String name = running.services().get(service).name();
             services.computeIfAbsent(name, any -> new TreeMap<>())
                     .computeIfAbsent(process(name, server), process -> new Timings(Kind.WORK, process))
