@@ -7,6 +7,7 @@ import dev.drydock.live.outcome.ServerState;
 import dev.drydock.live.plan.BalancerPart;
 import dev.drydock.live.plan.ProxyPart;
 import dev.drydock.live.plan.ServerPart;
+import dev.drydock.record.course.Completeness;
 import dev.drydock.sim.fault.NodeMeans;
 import dev.drydock.sim.fault.RecurringFaults;
 import java.util.Arrays;
@@ -68,7 +69,7 @@ final class LiveServers implements ServerMeans {
         faults.bands().forEach(band -> firstStarts.putIfAbsent(band.what(), band.fromNanos()));
         Stream<String> delayed = firstStarts.entrySet().stream()
                 .filter(first -> first.getValue() >= endNanos)
-                .map(first -> first.getKey() + " was delayed until after the load");
+                .map(first -> Completeness.delayed(first.getKey()));
         return Stream.concat(faults.tooLate().stream(), delayed).toList();
     }
 

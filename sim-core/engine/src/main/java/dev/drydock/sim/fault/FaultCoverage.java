@@ -28,19 +28,21 @@ final class FaultCoverage {
     }
 
     /**
-     * Records that a fault started.
+     * Records that a fault started. In a live run on a busy machine, that can be after the end.
      *
      * @param found whether there was a node to hit
      */
     void began(int spec, long now, boolean found) {
-        hit[spec] |= found;
+        hit[spec] |= found && now < duration;
         missedAt[spec] = now;
     }
 
     /** Records that a rolling restart reached a node, and how many nodes are left. */
-    void rolled(int spec, int nodesLeft) {
-        hit[spec] = true;
-        left[spec] = nodesLeft;
+    void rolled(int spec, long now, int nodesLeft) {
+        began(spec, now, true);
+        if (now < duration) {
+            left[spec] = nodesLeft;
+        }
     }
 
     /** Returns the faults that had no effect, a few words each with the reason. */
@@ -70,6 +72,8 @@ final class FaultCoverage {
     private void single(List<String> missing, int spec, String what, long atNanos) {
         if (atNanos >= duration) {
             missing.add(Completeness.tooLate(what, atNanos, duration));
+        } else if (!hit[spec] && missedAt[spec] >= duration) {
+            missing.add(Completeness.delayed(what));
         } else if (!hit[spec] && missedAt[spec] >= 0) {
             missing.add(what + " at " + TimeText.seconds(missedAt[spec]) + " found no node to hit");
         }

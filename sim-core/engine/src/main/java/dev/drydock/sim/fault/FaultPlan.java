@@ -177,7 +177,7 @@ public final class FaultPlan implements FaultSchedule<NodeMeans> {
             }
             if (!left.isEmpty()) {
                 lastNanos = world.now();
-                coverage.rolled(number, left.size() - 1);
+                coverage.rolled(number, lastNanos, left.size() - 1);
                 NodeSelector next = new NodeSelector.Named(List.of(group.name(left.getFirst())));
                 left = left.subList(1, left.size());
                 Fault crash = new Fault.Crash(next, false);

@@ -70,4 +70,9 @@ public final class Completeness {
         return what + " is planned for " + TimeText.seconds(atNanos) + ", but the trial ends at "
                 + TimeText.seconds(endNanos);
     }
+
+    /** Describes an event that was planned in time, but that a live run began too late. */
+    public static String delayed(String what) {
+        return what + " was delayed until after the load";
+    }
 }
