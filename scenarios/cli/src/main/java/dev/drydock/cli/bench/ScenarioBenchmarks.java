@@ -51,7 +51,7 @@ final class ScenarioBenchmarks {
     static MeasuredScenario of(String word, ScenarioOptions options) {
         GivenScenario given = GivenScenario.named(word);
         Protocols protocols = options.protocols();
-        Loaded loaded = options.load(given.text(), protocols, List.of());
+        Loaded loaded = options.load(given.textWith(options.parsed(List.of())), protocols, List.of());
         if (!RunPrograms.of(loaded.variants()).isEmpty()) {
             throw new InputException("drydock bench measures Drydock's own code and starts no programs; run "
                     + given.shortest() + " with drydock run");

@@ -108,8 +108,8 @@ public record GivenScenario(Path file, ScenarioText source, ScenarioText text, O
         }
     }
 
-    /** A model that is given with its whole path is the file as it is now, even if the run has a copy under that name. */
-    private ScenarioText textWith(List<Setting> typed) {
+    /** Returns the text for these settings. A model that they give by its whole path is that file, and not the run's copy of it. */
+    public ScenarioText textWith(List<Setting> typed) {
         if (run.isEmpty() || typed.stream().noneMatch(setting -> setting.path().equals("model"))) {
             return text;
         }

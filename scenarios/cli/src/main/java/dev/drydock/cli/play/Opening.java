@@ -12,6 +12,7 @@ import dev.drydock.report.text.TextStyle;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.text.Nearest;
 import dev.drydock.scenario.text.ScenarioText;
+import dev.drydock.scenario.text.Setting;
 import dev.drydock.scenario.text.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -139,7 +140,7 @@ public final class Opening {
         given.checkRecord(protocols);
         return new Situation.OfTrial(
                 given.shortest(),
-                given.text(),
+                given.textWith(settings.stream().map(Setting::parse).toList()),
                 Stream.concat(given.settings().stream(), settings.stream()).toList(),
                 variant,
                 trial,

@@ -73,7 +73,8 @@ record ViewedRun(
                         Stream.of(given.file().toString()),
                         given.run().map(run -> run.record().file()).stream())
                 .toList();
-        return new ViewedRun(given.file().toString(), files(given.text(), paths), situation, live);
+        return new ViewedRun(
+                given.file().toString(), files(given.textWith(options.parsed(List.of())), paths), situation, live);
     }
 
     private static Function<String, ScenarioFiles> files(ScenarioText scenario, List<String> paths) {
