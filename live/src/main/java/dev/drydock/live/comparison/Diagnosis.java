@@ -36,24 +36,24 @@ final class Diagnosis {
 
     List<Suggestion> suggestions() {
         busy.ifPresent(note -> add(Cause.BUSY, true, note));
-        times(Kind.DISK_SYNC, Cause.DISK, "Journal syncs");
-        times(Kind.STEP_MESSAGE, Cause.STEPS, "Protocol steps for messages");
-        times(Kind.STEP_REQUEST, Cause.STEPS, "Protocol steps for requests");
+        times(Kind.DISK_SYNC, Cause.DISK, "Journal syncs took");
+        times(Kind.STEP_MESSAGE, Cause.STEPS, "Protocol steps for messages took");
+        times(Kind.STEP_REQUEST, Cause.STEPS, "Protocol steps for requests took");
         times(
                 PooledDurations.of(sampled, Kind.START).isPresent() ? Kind.START : Kind.START_TOGETHER,
                 Cause.START,
-                "Container starts, until the process was ready,");
-        times(Kind.WORK, Cause.WORK, "Service times");
-        times(Kind.PROXY, Cause.PROXY, "Forwarding a request in a balancer");
+                "Container starts, until the process was ready, took");
+        times(Kind.WORK, Cause.WORK, "Service times took");
+        times(Kind.PROXY, Cause.PROXY, "Forwarding a request in a balancer took");
         if (busy.isEmpty()) {
-            times(Kind.LATE, Cause.GENERATOR, "The load generator started operations late, which");
+            times(Kind.LATE, Cause.GENERATOR, "The load generator started operations late by");
         }
         links();
         return List.copyOf(suggestions);
     }
 
     /** Compares durations with those of the model. What the model does not contain takes no time there. */
-    private void times(Kind kind, Cause cause, String subject) {
+    private void times(Kind kind, Cause cause, String opening) {
         Optional<PooledDurations> measured = PooledDurations.of(sampled, kind);
         Optional<PooledDurations> model =
                 PooledDurations.of(assumed.times(), kind == Kind.START_TOGETHER ? Kind.START : kind);
@@ -70,7 +70,7 @@ final class Diagnosis {
             suggestions.add(new Suggestion(
                     cause,
                     slower,
-                    subject + " took " + TimeText.rounded(median) + " at the median and " + TimeText.rounded(tail)
+                    opening + " " + TimeText.rounded(median) + " at the median and " + TimeText.rounded(tail)
                             + " at the 99th percentile; "
                             + (modelTail == 0
                                     ? "the model assumes 0."

@@ -87,8 +87,12 @@ public final class LiveAnswer {
                         : String.format(Locale.ROOT, "%+.1f", 100 * end).replace('-', '−'))
                 .distinct()
                 .toList();
-        return phrase + where + " was " + String.join(" to ", ends) + (isRatio ? " times" : " points from")
-                + " the simulated value"
+        String range = String.join(" to ", ends);
+        return phrase
+                + where
+                + (isRatio
+                        ? " was " + range + " times the simulated value"
+                        : " differed from the simulated value by " + range + " points")
                 + (ends.size() == 1 ? " in every variant." : ", depending on the variant.");
     }
 
