@@ -58,7 +58,7 @@ public final class BoundarySearch {
         /** Returns the runner of a run that is complete, or throws an exception, which ends the search. */
         Runner run(ScenarioRun run);
 
-        /** Hears the result of a point, such as {@code load = 80%: expectations met (20 trials)}. */
+        /** Hears the result of a point, such as {@code load = 80%: condition met (20 trials)}. */
         default void tried(String result) {}
     }
 
@@ -227,7 +227,7 @@ public final class BoundarySearch {
                         .map(each ->
                                 each.getKey().substring(each.getKey().lastIndexOf('.') + 1) + " = " + each.getValue())
                         .collect(Collectors.joining(", "))
-                + ": expectations " + SearchWords.word(look.side())
+                + ": condition " + SearchWords.word(look.side())
                 + " (" + CountText.grouped(last.trialsDone(), "trial") + ")");
         return new Tried(
                 line,
