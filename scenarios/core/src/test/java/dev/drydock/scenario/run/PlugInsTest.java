@@ -147,7 +147,7 @@ class PlugInsTest {
                 .containsSubsequence(
                         ">Server load</h2>",
                         ">The busiest server</h2><p>One of 3 servers\u00a0&lt;works&gt;\u00a0most.</p>",
-                        "<td>25 %</td>",
+                        "<td class=\"spare\">25 %</td>",
                         "data-figure=",
                         "Add a server",
                         ">Expectations and checks</h2>");

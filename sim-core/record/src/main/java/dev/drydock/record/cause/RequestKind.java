@@ -299,7 +299,7 @@ public enum RequestKind implements CauseKind {
     ONLY_SERVER(", and there is no other server", "servers.count"),
     KEPT_BY_POLICY(", which the policy kept choosing", "balancer.policy"),
     UNTIL_PING(", until a ping timed out", "connections.keepalive.timeout"),
-    NO_PINGS(", which TCP takes 16 min to detect", "connections.keepalive: not set"),
+    NO_PINGS(", unnoticed by TCP for 16 min", "connections.keepalive: not set"),
     NO_PING_FAILED(", while no ping had failed", "balancer.health"),
     NO_KEEPALIVE(", unnoticed without `connections.keepalive`", "balancer.health: not set"),
     PANIC(", as health was ignored in panic mode", "health.panic.threshold"),
