@@ -151,7 +151,7 @@ class LiveOutcomeTest {
         ControllerAction killed = new ControllerAction(BEGAN + 900, ControllerAction.What.DOWN, "n3", "killed");
         ControllerAction recovering = new ControllerAction(BEGAN + 1_000, ControllerAction.What.RECOVERING, "-", "");
 
-        assertThat(endingAfter(killed)).isEqualTo("the group ends with 2 of 3 members");
+        assertThat(endingAfter(killed)).isEqualTo("the group ends with only 2 of 3 members available");
         assertThat(endingAfter(killed, recovering))
                 .isEqualTo("the trial ends during a fault, while the group has 2 of 3 members");
     }

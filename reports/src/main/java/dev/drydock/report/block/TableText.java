@@ -98,8 +98,8 @@ final class TableText {
         if (gone.isEmpty() || style.isShort()) {
             return fitted(kept);
         }
-        String note = "There is no room for the " + ListText.of(gone, "and") + " "
-                + CountText.form(gone.size(), "column", "columns") + ".";
+        String note = "The " + ListText.of(gone, "and") + " " + CountText.form(gone.size(), "column is", "columns are")
+                + " hidden because the table is too wide.";
         return fitted(kept) + indent + style.faint(TextStyle.wrap(style.shown(note), room, indent)) + "\n";
     }
 

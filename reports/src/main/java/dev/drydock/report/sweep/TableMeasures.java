@@ -6,7 +6,6 @@ import dev.drydock.record.Block;
 import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.workload.WorkloadMeasures;
-import dev.drydock.report.wording.Words;
 import dev.drydock.verdict.MeasureOrder;
 import dev.drydock.verdict.Variants;
 import java.util.List;
@@ -46,7 +45,7 @@ public record TableMeasures(List<Measure> shown, List<Measure> zeros) {
         List<String> names = zeros.stream().map(zero -> "the " + zero.phrase()).toList();
         return zeros.isEmpty()
                 ? List.of()
-                : List.of(new Block.Note(Words.sentence(
-                        ListText.of(names, "and") + " " + CountText.form(names.size(), "was", "were") + " always 0")));
+                : List.of(new Block.Note("The table omits " + ListText.of(names, "and") + ", which "
+                        + CountText.form(names.size(), "was", "were") + " always 0."));
     }
 }

@@ -18,7 +18,7 @@ public final class EndingWords {
 
     private EndingWords() {}
 
-    /** Returns a sentence such as {@code The group ends with 2 of 3 members in 1 of 3 trials.}; empty if all is whole. */
+    /** Returns a sentence such as {@code The group ends with only 2 of 3 members available in 1 of 3 trials.}; empty if all is whole. */
     public static Optional<String> sentence(RunRecord run) {
         List<Found> left = new ArrayList<>(Endings.of(run));
         List<String> clauses = new ArrayList<>();
@@ -51,7 +51,8 @@ public final class EndingWords {
                 + first.ending().text()
                 + (trials < all ? extent(trials, all) : "")
                 + (others > 0
-                        ? " (" + CountText.of(others, "other variant ends", "other variants end") + " similarly)"
+                        ? ", and " + CountText.of(others, "other variant has", "other variants have")
+                                + " a similar result"
                         : "");
     }
 

@@ -153,7 +153,7 @@ public final class SettingWords {
                 keys.add(text(List.of(new Setting(key, values))));
             }
         }
-        return keys.isEmpty() ? Optional.empty() : Optional.of(String.join(", and also with ", keys));
+        return keys.isEmpty() ? Optional.empty() : Optional.of(String.join("; the same was true with ", keys));
     }
 
     private long count(Predicate<VariantRecord> which) {

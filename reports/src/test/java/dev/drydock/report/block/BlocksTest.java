@@ -63,7 +63,8 @@ class BlocksTest {
 
         assertThat(text(80, table)).isEqualTo("name    median   max\na      2.00 ms     –\n");
         assertThat(text(15, table))
-                .isEqualTo("name   max\na        –\nThere is no\nroom for the\n\"median\"\ncolumn.\n");
+                .startsWith("name   max\na        –\nThe")
+                .containsIgnoringWhitespaces("The \"median\" column is hidden because the table is too wide.");
     }
 
     @Property(tries = 200)

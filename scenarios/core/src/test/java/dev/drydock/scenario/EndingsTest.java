@@ -60,9 +60,9 @@ class EndingsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "{ at: 2s, crash: n1 } | SHORT | The group ends with 4 of 5 members.",
-                "{ at: 2s, pause: n1 } | SHORT | The group ends with 4 of 5 members.",
-                "{ at: 2s, isolate: n1 } | SHORT | The group ends with 4 of 5 members.",
+                "{ at: 2s, crash: n1 } | SHORT | The group ends with only 4 of 5 members available.",
+                "{ at: 2s, pause: n1 } | SHORT | The group ends with only 4 of 5 members available.",
+                "{ at: 2s, isolate: n1 } | SHORT | The group ends with only 4 of 5 members available.",
                 "{ at: 2s, crash: [n1, n2, n3] } | DOWN | The group is down at the end, with only 2 of 5 members.",
                 "{ at: 4s, crash: n1, for: 5s } | RECOVERING | The trial ends during a fault, while the group has 4 of 5 members.",
             })

@@ -5,7 +5,7 @@ package dev.drydock.record;
  *
  * @param subject the workload or service; empty for the group
  * @param fails true if it fails the run; false if the scenario itself asks for it, or the trial merely ends too early
- * @param text a clause, such as {@code the group ends with 2 of 3 members}
+ * @param text a clause, such as {@code the group ends with only 2 of 3 members available}
  * @param reason its cause, and what to do about it; may be empty
  * @param trials number of trials that end in this state; the text and the reason are those of the first
  */

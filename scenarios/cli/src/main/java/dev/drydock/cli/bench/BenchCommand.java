@@ -44,9 +44,9 @@ import picocli.CommandLine.Spec;
             "",
             "Standard JMH flags, such as -p size=10,1000, -t 4, -prof gc and -jvmArgs \"-Xmx1g\","
                     + " work as usual. Three flags have a different meaning when you compare builds. The -f"
-                    + " flag sets the maximum number of JVM forks for each build (default: 40). The -i flag"
-                    + " sets how many turns each fork takes (default: 100). The -r flag sets the length of"
-                    + " each turn (default: 20ms)."
+                    + " flag sets the maximum number of JVM forks for each build (default: 40). The forks of the"
+                    + " two builds take turns, and -i sets the number of turns (default: 100). The -r flag sets"
+                    + " the length of each turn (default: 20ms)."
         },
         exitCodeList = {
             "0:performance is unchanged or has improved",

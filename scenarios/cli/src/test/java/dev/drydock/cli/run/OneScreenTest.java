@@ -129,7 +129,7 @@ class OneScreenTest {
 
         assertThat(piped)
                 .startsWith("A test\n")
-                .contains("Theory", "The error rate was always 0")
+                .contains("Theory", "The table omits the error rate")
                 .doesNotContain("--full");
         assertThat(Done.inTerminal(100, 24, "report", out(), "--full").out()).isEqualTo(piped);
     }

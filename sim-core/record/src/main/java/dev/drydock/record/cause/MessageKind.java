@@ -97,7 +97,7 @@ public enum MessageKind implements CauseKind {
     PARKED("; parked in `{queue}`", ""),
 
     // Details of Kafka.
-    ONE_EACH(", and there were too few partitions to add more", ""),
+    ONE_EACH(", and more consumers would need more partitions", ""),
     REFUSED_SETTING("the broker lets no consumer join: its {bound} is {limit}", "{key}: {time}"),
     LONG_BACK_OFF(
             "processing plus back-off exceeded the {interval} `maxPollInterval`, so retries started over",

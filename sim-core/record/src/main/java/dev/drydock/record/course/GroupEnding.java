@@ -46,7 +46,7 @@ public record GroupEnding(int members, int connected, boolean hasMajority, boole
                     "", State.RECOVERING, "the trial ends during a fault, while " + who + " has " + state));
         }
         String text = hasMajority
-                ? who + " ends with " + share
+                ? who + " ends with only " + share + " available"
                 : (answers ? who + " ends without a majority" : who + " is down at the end") + ", with only " + share;
         return Optional.of(Ending.of("", hasMajority ? State.SHORT : State.DOWN, lost, text, reason));
     }
