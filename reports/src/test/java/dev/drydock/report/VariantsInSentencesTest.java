@@ -84,8 +84,9 @@ class VariantsInSentencesTest {
         RunRecord named =
                 run(sweep, Map.of("servers are told", "cancellation", "budget (cure)", "a retry budget (cure)"));
 
-        assertThat(TextReport.render(named, style)).contains("In the tables, \"servers are told\" means cancellation.");
-        assertThat(TextReport.render(run(sweep, Map.of()), style)).doesNotContain("In the tables");
+        assertThat(TextReport.render(named, style))
+                .contains("Labels in the tables: \"servers are told\" = cancellation.");
+        assertThat(TextReport.render(run(sweep, Map.of()), style)).doesNotContain("Labels in the tables");
     }
 
     @Test

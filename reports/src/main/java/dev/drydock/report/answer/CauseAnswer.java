@@ -116,13 +116,23 @@ record CauseAnswer(
 
     private String relief(Blame blame, Blame.Relief other) {
         CauseSummary cause = blame.cause();
-        String things = cause.fate() == Fate.HAPPENED
-                ? cause.cause().title()
-                : cause.of().noun() + "s " + (cause.fate().isLoss() ? "lost" : CauseWords.fate(cause))
-                        + " for this reason";
-        return against(blame.variant(), other.variant()) + (cause.share() > 0 ? "the share of " : "the number of ")
-                + things + " was " + amount(other.amount(), cause) + ", down from " + amount(cause.amount(), cause)
-                + (cause.share() > 0 ? "" : " per trial");
+        return against(blame.variant(), other.variant()) + remaining(cause, other.amount()) + ", down from "
+                + amount(cause.amount(), cause) + (cause.share() > 0 ? "" : " per trial");
+    }
+
+    /** States how much of a cause another variant has, such as {@code no requests failed this way}. */
+    private String remaining(CauseSummary cause, double left) {
+        String amount = amount(left, cause);
+        if (cause.fate() == Fate.HAPPENED) {
+            String title = cause.cause().title();
+            return left == 0 ? "there were no " + title : "the number of " + title + " was " + amount;
+        }
+        String things = cause.of().noun() + "s ";
+        String verb = cause.fate() == Fate.UNANSWERED ? "were lost" : CauseWords.verb(cause);
+        String subject = left == 0
+                ? "no " + things
+                : cause.share() > 0 ? amount + " of " + things : "an average of " + amount + " " + things;
+        return subject + verb + " this way";
     }
 
     private String what(Blame blame) {
@@ -204,8 +214,8 @@ record CauseAnswer(
                         + winner.map(other -> cut(other.variant(), "that", time(other.nanos())))
                                 .orElse("")),
                 delay.relief().filter(any -> winner.isEmpty()).stream()
-                        .map(other -> against(delay.variant(), other.variant()) + "that time was " + time(other.nanos())
-                                + ", down from " + Quantities.time(delay.nanos())));
+                        .map(other -> against(delay.variant(), other.variant()) + "this delay was "
+                                + time(other.nanos()) + ", down from " + Quantities.time(delay.nanos())));
     }
 
     /** Returns true if a variant ranks first, so that having less of the cause is why it wins. */

@@ -61,7 +61,7 @@ final class CheckAnswer {
                     .toList();
             if (!failed.isEmpty()) {
                 others.add("the " + Words.code(check) + " check failed" + with.apply(failed)
-                        + " (the scenario permits this)");
+                        + " (the scenario allows this failure)");
             } else if (!open.isEmpty()) {
                 others.add("the " + Words.code(check) + " check was inconclusive" + with.apply(open));
             } else {

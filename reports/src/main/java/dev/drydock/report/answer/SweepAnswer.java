@@ -193,7 +193,7 @@ final class SweepAnswer {
         if (sometimes.isEmpty() && exceptions.isPresent()) {
             return event + " in " + always.size() + " of " + all + " variants, but not with " + exceptions.get();
         }
-        words.sufficient(always).ifPresent(settings -> details.add(event + " in every trial with " + settings));
+        words.sufficient(always).forEach(settings -> details.add(event + " in every trial with " + settings));
         return event + " in " + always.size() + " of " + all + " variants"
                 + (sometimes.isEmpty() ? "" : ", with mixed results in " + sometimes.size() + " more");
     }

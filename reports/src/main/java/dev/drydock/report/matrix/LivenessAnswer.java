@@ -4,6 +4,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.wording.SettingWords;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Answers in how many cases a group recovers, for matrices of permanent faults. */
 public final class LivenessAnswer {
@@ -22,8 +23,9 @@ public final class LivenessAnswer {
                 ? group + " recovered in all " + all + " cases."
                 : group + " recovered in " + recovered.size() + " of " + all + " cases"
                         + new SettingWords(run)
-                                .sufficient(recovered)
-                                .map(settings -> ". It always recovered with " + settings + ".")
-                                .orElse(".");
+                                .sufficient(recovered).stream()
+                                        .map(settings -> ". Every case with " + settings + " recovered")
+                                        .collect(Collectors.joining())
+                        + ".";
     }
 }

@@ -89,8 +89,7 @@ public final class MachinesSection implements SectionProvider {
         return all.stream().allMatch(each -> each.before() == each.after())
                 ? List.of(table)
                 : List.of(
-                        table,
-                        new Block.Note("An arrow goes from the count before the first change to the final count."));
+                        table, new Block.Note("An arrow leads from the initial number of replicas to the final one."));
     }
 
     private static Block table(Map<String, List<MachineReplicas>> byWorkload, List<String> machines) {

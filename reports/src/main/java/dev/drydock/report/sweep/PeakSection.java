@@ -66,14 +66,15 @@ public final class PeakSection implements SectionProvider {
                         Cell.of(BottleneckWords.ofCurve(peak).orElse("–"))))
                 .toList();
         List<Block> blocks = new ArrayList<>(List.of(Tables.withoutEmptyColumns(columns, rows)));
-        blocks.add(new Block.Note(RunOutcome.capital(latency.phrase()) + ", at the lightest load within "
-                + Math.round(100 * Peak.NEAR) + " % of the peak."
-                + (curves.peaks().stream().anyMatch(PeakSection::mayRise)
-                        ? " ≥: the curve did not level off, so the peak may be higher."
-                        : "")
-                + (curves.peaks().stream().anyMatch(peak -> peak.shape() == Peak.Shape.FELL)
-                        ? " Where the throughput fell again, its peak may lie between two loads."
-                        : "")));
+        blocks.add(new Block.Note(
+                RunOutcome.capital(latency.phrase()) + " is shown for the lightest load that came within "
+                        + Math.round(100 * Peak.NEAR) + " % of the peak."
+                        + (curves.peaks().stream().anyMatch(PeakSection::mayRise)
+                                ? " ≥: the curve did not level off, so the peak may be higher."
+                                : "")
+                        + (curves.peaks().stream().anyMatch(peak -> peak.shape() == Peak.Shape.FELL)
+                                ? " Where the throughput fell again, its peak may lie between two loads."
+                                : "")));
         blocks.addAll(Cells.notes(Means.notesOfAll(
                 run.withVariants(curves.peaks().stream().map(Peak::variant).toList()), List.of(latency))));
         return blocks;

@@ -36,11 +36,13 @@ record CloseCall(RunRecord run, int variant, Expectation expectation) {
                 .toList();
         return calls.stream()
                 .max(Comparator.comparingInt(call -> call.expectation.grounds().trialsToDecide()))
-                .map(closest -> "Too close to call: " + closest.words()
+                .map(closest -> closest.words()
                         + (calls.size() == 1
                                 ? ""
-                                : "; " + CountText.grouped(calls.size() - 1, "other bound was", "other bounds were")
-                                        + " close too")
+                                : ". "
+                                        + CountText.grouped(
+                                                calls.size() - 1, "other expectation was", "other expectations were")
+                                        + " also close")
                         + ". " + closest.advice());
     }
 
@@ -48,15 +50,13 @@ record CloseCall(RunRecord run, int variant, Expectation expectation) {
         Grounds grounds = expectation.grounds();
         VariantRecord record = run.variants().get(variant);
         String with = new SettingWords(run).with(List.of(record));
-        return with + Words.code(expectation.text()) + " "
+        return RunOutcome.capital(with + Words.code(expectation.text())) + " is too close to call: "
                 + switch (grounds.cause()) {
-                    case FEW_REQUESTS -> "rests on too few requests";
-                    case BACKLOG ->
-                        "is in doubt, because the backlog kept growing in "
-                                + value(Measure.Unit.SHARE, "of the trials");
-                    case LOST, LATE -> "was missed by " + value(Measure.Unit.SHARE, "of the requests");
+                    case FEW_REQUESTS -> "there were too few requests";
+                    case BACKLOG -> "the backlog kept growing in " + value(Measure.Unit.SHARE, "of the trials");
+                    case LOST, LATE -> "it was missed by " + value(Measure.Unit.SHARE, "of the requests");
                     default ->
-                        "measured "
+                        "the result was "
                                 + value(
                                         Variants.summary(record, grounds.measure())
                                                 .map(summary ->
@@ -74,7 +74,7 @@ record CloseCall(RunRecord run, int variant, Expectation expectation) {
     private String advice() {
         int trials = expectation.grounds().trialsToDecide();
         return trials < Grounds.MAX_TRIALS
-                ? "--trials " + trials + " should settle it."
+                ? "Try --trials " + trials + " to settle it."
                 : "Even --trials " + trials + " may not settle it.";
     }
 }

@@ -24,8 +24,8 @@ import java.util.function.UnaryOperator;
 public final class Means {
     /** Explains the stars in a table of variants. */
     public static final String STAR =
-            "★ marks the best if its interval does not overlap with any other, unless it failed a"
-                    + " check, uses a setting that the real system rejects, loses more requests or has no steady state.";
+            "★ marks a clear winner, whose interval overlaps no other. A variant cannot win if it fails a"
+                    + " check, has an invalid setting, loses more requests than the others or has no steady state.";
 
     /** Prefix for a lower bound. */
     public static final String AT_LEAST = "≥ ";
@@ -227,8 +227,8 @@ public final class Means {
             reasons.add(RISING_REASON);
         }
         LeftOut.of(summary.measure(), variant)
-                .ifPresent(out -> reasons.add(
-                        LeftOutWords.clause(out) + " and are not counted (" + LeftOutWords.SIGN.strip() + ")."));
+                .ifPresent(out -> reasons.add(LeftOutWords.clause(out) + ", and values marked '"
+                        + LeftOutWords.SIGN.strip() + "' leave them out."));
         return reasons;
     }
 

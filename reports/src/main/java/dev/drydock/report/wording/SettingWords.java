@@ -86,7 +86,7 @@ public final class SettingWords {
         return name(key, value, isBare(value));
     }
 
-    /** Returns a sentence that explains the values which sentences call by a quite different name; empty if there are none. */
+    /** Returns a legend of the values that sentences call by a quite different name; empty if there are none. */
     public Optional<String> glossary() {
         List<String> entries = new ArrayList<>();
         for (String key : VariantNames.keys(run)) {
@@ -95,12 +95,12 @@ public final class SettingWords {
                 title(key, value)
                         .map(SettingWords::withoutRemark)
                         .filter(title -> !letters(title).contains(letters(written)))
-                        .ifPresent(title -> entries.add(Words.setting("", written) + " means " + title));
+                        .ifPresent(title -> entries.add(Words.setting("", written) + " = " + title));
             }
         }
         return entries.isEmpty()
                 ? Optional.empty()
-                : Optional.of("In the tables, " + ListText.of(entries, "and") + ".");
+                : Optional.of("Labels in the tables: " + String.join("; ", entries) + ".");
     }
 
     private static String letters(String name) {
@@ -139,8 +139,8 @@ public final class SettingWords {
         return Optional.empty();
     }
 
-    /** Returns the values all of whose variants are among these, such as {@code `load: 20%` or `30%`}; empty if there are none. */
-    public Optional<String> sufficient(List<VariantRecord> some) {
+    /** Returns for each key the values all of whose variants are among these, such as {@code `load: 20%` or `30%`}. */
+    public List<String> sufficient(List<VariantRecord> some) {
         List<String> keys = new ArrayList<>();
         for (String key : VariantNames.keys(run)) {
             List<String> values = values(some, key).stream()
@@ -153,7 +153,7 @@ public final class SettingWords {
                 keys.add(text(List.of(new Setting(key, values))));
             }
         }
-        return keys.isEmpty() ? Optional.empty() : Optional.of(String.join("; the same was true with ", keys));
+        return keys;
     }
 
     private long count(Predicate<VariantRecord> which) {

@@ -45,7 +45,7 @@ class MachinesSectionTest {
             workload      m1      m2
             web        1 → 2   2 → 1
             db                     1
-            An arrow goes from the count before the first change to the final count.
+            An arrow leads from the initial number of replicas to the final one.
 
             """);
     }

@@ -89,7 +89,13 @@ class RolloutCuresTest {
                         .status())
                 .isZero();
         assertThat(text(rollout(FULL, "--update=api", "--cure")))
-                .containsSubsequence("Failed: ", strategy, " fell to ", "drydock rollout ", "With 4 machines");
+                .containsSubsequence(
+                        "Failed: ",
+                        strategy,
+                        "the run passed. However",
+                        " fell from 100 % to ",
+                        "drydock rollout ",
+                        "With 4 machines");
         assertThat(text(rollout(FULL, "--update=api", "--no-cure")))
                 .contains("Failed: ")
                 .doesNotContain("With ", "try:");

@@ -260,7 +260,7 @@ class HeadlineTest {
         assertThat(run.why())
                 .contains(
                         "`maxPending` made no difference to the p99 write latency.",
-                        "With `latency: 5ms`, that time was 10.0 ms, down from ");
+                        "With `latency: 5ms`, this delay was 10.0 ms, down from ");
     }
 
     @Test

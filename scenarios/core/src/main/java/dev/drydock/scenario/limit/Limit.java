@@ -96,7 +96,7 @@ public enum Limit {
     @ShownIf("failing handlers make dead letters in a quorum queue with `requeue`")
     NACK_NOT_COUNTED(
             QUEUES,
-            "Every failure counts towards `delivery-limit` here. With `version: 4.3` and `nack: true`, which Spring uses, the message is redelivered forever.",
+            "In this version, every failure counts towards `delivery-limit`. With `version: 4.3` and `nack: true` (as in Spring), the message is redelivered forever.",
             RabbitMqConditions::reachesDeliveryLimit),
 
     @ShownIf("before `version: 4.3`, consumers return poison to a quorum queue that has no `delivery-limit`")
@@ -140,7 +140,7 @@ public enum Limit {
     @ShownIf("the answer is about dead servers or losses, and both a server and Consul's leader fail")
     CONSUL_AVOIDS_DEAD_NODES(
             DISCOVERY,
-            "Unlike simulated ones, real Consul agents may contact a dead leader, which delays deregistration by a few seconds.",
+            "Real Consul agents may contact a dead leader, which delays deregistration by a few seconds. The model leaves that out.",
             DiscoveryConditions::losesConsulsLeader),
 
     @ShownIf(
@@ -251,7 +251,7 @@ public enum Limit {
     @ShownIf("the answer is about `leaderless.bytes`")
     MESSAGES_WITHOUT_FRAMES(
             GROUPS,
-            "The model ignores framing overhead. In live runs, small election messages were 2.8 times as large as simulated.",
+            "The model ignores framing overhead. In live runs, election messages were 2.8 times their simulated size.",
             GroupConditions::countsSmallMessages),
 
     @ShownIf(

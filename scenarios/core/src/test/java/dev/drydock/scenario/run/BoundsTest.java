@@ -151,8 +151,8 @@ class BoundsTest {
         String missed = "errors < " + (100 * mean - 0.02) + "%";
 
         assertThat(RunOutcome.sentence(run(TIMES_OUT, met), true))
-                .contains("Too close to call: `" + met + "` measured", "--trials");
-        assertThat(RunOutcome.sentence(run(TIMES_OUT, missed), true)).contains("Too close to call: `" + missed);
+                .contains("`" + met + "` is too close to call: the result was", "--trials");
+        assertThat(RunOutcome.sentence(run(TIMES_OUT, missed), true)).contains("`" + missed + "` is too close to call");
         assertThat(RunOutcome.sentence(run(TIMES_OUT, "errors < 10%"), true)).doesNotContain("close");
         assertThat(RunOutcome.sentence(run(TIMES_OUT, missed + ", goodput > 1000/s"), true))
                 .doesNotContain("close");

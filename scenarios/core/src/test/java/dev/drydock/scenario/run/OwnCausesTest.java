@@ -163,7 +163,7 @@ class OwnCausesTest {
         assertThat(told(run("sweep={gate.locked: [0, 47, 40]}")))
                 .contains(
                         "at `47`. With `locked: 47`, visitors failed because =the gate was locked.",
-                        "With `locked: 0`, the share of visitors lost for this reason was 0 %, down from 4.70 %.");
+                        "With `locked: 0`, no visitors failed this way, down from 4.70 %.");
     }
 
     @Test

@@ -414,7 +414,7 @@ public final class Leadership {
                                                 "Split first election",
                                                 "1 if the first election had a split vote, else 0: the mean is the"
                                                         + " split-vote probability. No value while it is open.")
-                                        .phrased("share of split first elections")
+                                        .phrased("rate of split votes in the first election")
                                         .stated("%s of the first elections were split")
                                         .ranked(380)
                                         .answering(110)))
