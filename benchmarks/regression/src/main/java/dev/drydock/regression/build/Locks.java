@@ -46,7 +46,16 @@ final class Locks {
     /** Acquires a lock if it is free. */
     Optional<Held> tryTake(String name) throws IOException {
         Files.createDirectories(folder);
-        return tryLock(folder.resolve("lock-" + Math.floorMod(name.hashCode(), FILES)), false);
+        return tryLock(fileOf(name), false);
+    }
+
+    /** Returns true if two names share a lock, so that holding it for one is holding it for both. */
+    boolean isShared(String name, String other) {
+        return fileOf(name).equals(fileOf(other));
+    }
+
+    private Path fileOf(String name) {
+        return folder.resolve("lock-" + Math.floorMod(name.hashCode(), FILES));
     }
 
     /**

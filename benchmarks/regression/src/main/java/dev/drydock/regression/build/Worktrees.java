@@ -45,8 +45,7 @@ final class Worktrees {
      */
     <T> T with(String name, Checkout repository, String commit, Work<T> work) throws IOException {
         Path place = folder.resolve(name);
-        removeLeftovers();
-        remove(place);
+        removeLeftovers(name);
         Files.createDirectories(place);
         Files.writeString(place.resolve(REPOSITORY), repository.top().toString());
         Cleanup cleanup = Cleanup.later(() -> remove(place));
@@ -72,8 +71,8 @@ final class Worktrees {
         }
     }
 
-    /** Removes leftovers of killed processes. */
-    void removeLeftovers() throws IOException {
+    /** Removes the checkouts that no other process has locked: they are leftovers of killed processes. */
+    private void removeLeftovers(String locked) throws IOException {
         if (!Files.isDirectory(folder)) {
             return;
         }
@@ -82,14 +81,14 @@ final class Worktrees {
             places = files.toList();
         }
         for (Path place : places) {
-            Optional<Held> held = locks.tryTake(place.getFileName().toString());
-            if (held.isPresent()) {
-                Held lock = held.get();
-                try {
+            String name = place.getFileName().toString();
+            Optional<Held> held = locks.tryTake(name);
+            try {
+                if (held.isPresent() || locks.isShared(name, locked)) {
                     remove(place);
-                } finally {
-                    lock.close();
                 }
+            } finally {
+                held.ifPresent(Held::close);
             }
         }
     }

@@ -44,6 +44,26 @@ class CommitBuildTest {
     }
 
     @Test
+    void everyLeftoverIsRemovedExceptThoseOfARunningBuild() throws Exception {
+        Path worktrees = place.resolve("kept/worktrees");
+        // More names than locks, so that some share the lock of the new build.
+        for (int name = 0; name < 200; name++) {
+            Files.createDirectories(worktrees.resolve("left-" + name));
+        }
+        Locks locks = new Locks(place.resolve("kept/locks"));
+        Worktrees checkouts = new Worktrees(worktrees, locks);
+        Checkout checkout = Checkout.around(repository.folder()).orElseThrow();
+
+        try (Locks.Held running = locks.tryTake("left-0").orElseThrow();
+                Locks.Held own = locks.tryTake("left-1").orElseThrow()) {
+            assertThat(own.file()).isNotEqualTo(running.file());
+            checkouts.with("left-1", checkout, first, (top, pid) -> top);
+        }
+
+        assertThat(worktrees.toFile().list()).contains("left-0").allMatch(name -> locks.isShared(name, "left-0"));
+    }
+
+    @Test
     void aCommitIsBuiltOnceHoweverItIsNamed() throws Exception {
         repository.git("tag", "v1", first);
 
