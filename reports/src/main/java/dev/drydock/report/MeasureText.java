@@ -19,7 +19,6 @@ import dev.drydock.report.sweep.TableMeasures;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.Means;
-import dev.drydock.report.wording.SettingWords;
 import dev.drydock.report.wording.Setup;
 import dev.drydock.verdict.MeasureOrder;
 import dev.drydock.verdict.Recovery;
@@ -67,11 +66,6 @@ final class MeasureText {
     static List<Screen.Part> add(RunRecord run, Screen screen, Need need, boolean withIntervals) {
         MeasureText text = new MeasureText(run, screen, need, withIntervals);
         text.add();
-        // Tables show values as the scenario file has them, and sentences use the names of the figures.
-        new SettingWords(run)
-                .glossary()
-                .ifPresent(names -> screen.add(need == Need.NEVER ? need : Need.USEFUL, List.of(new Block.Note(names)))
-                        .joined());
         return need == Need.MAIN ? text.ofVariants : List.of();
     }
 

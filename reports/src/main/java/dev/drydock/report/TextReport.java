@@ -26,6 +26,7 @@ import dev.drydock.report.why.WhySection;
 import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.Interrupted;
 import dev.drydock.report.wording.LimitNotes;
+import dev.drydock.report.wording.NamedVariants;
 import dev.drydock.report.wording.Places;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.RunOutcome;
@@ -51,7 +52,9 @@ public final class TextReport {
     public static final int OUTCOME = 7;
 
     private final RunRecord whole;
-    /** The run without variants that have no trial. */
+    /** The run as its tables show it. */
+    private final RunRecord named;
+    /** The same without variants that have no trial. */
     private final RunRecord run;
 
     private final Optional<LiveComparison> beside;
@@ -60,7 +63,9 @@ public final class TextReport {
 
     private TextReport(RunRecord run, Optional<LiveComparison> beside, Screen screen) {
         this.whole = Places.in(run);
-        this.run = Variants.begun(whole);
+        // A comparison with a live run has its own names for the variants.
+        this.named = beside.isPresent() ? whole : NamedVariants.in(whole);
+        this.run = Variants.begun(named);
         this.screen = screen;
         this.style = screen.style();
         this.beside = beside;
@@ -135,7 +140,7 @@ public final class TextReport {
         }
         first.forEach(part -> part.claim(1));
         tables.forEach(part -> part.claim(MeasureText.CLAIMED_ROWS));
-        Screen.Part course = screen.add(Need.USEFUL, CourseText.of(Answer.question(whole), style));
+        Screen.Part course = screen.add(Need.USEFUL, CourseText.of(Answer.question(named), style));
         if (failure.isEmpty() && live.isEmpty() && run.comparing() == null) {
             course.claim(1);
         }
@@ -160,7 +165,7 @@ public final class TextReport {
                                 + live.map(text -> "\n" + text.verdict(style)).orElse(""))
                 .last(OUTCOME);
         CureText.addTo(screen, whole).last(OUTCOME + 1);
-        List<ProxyAdvice> lines = WinnerLines.of(run);
+        List<ProxyAdvice> lines = WinnerLines.of(Variants.begun(whole));
         if (!lines.isEmpty()) {
             screen.add(Need.ESSENTIAL, ProxyAdvice.terminal(lines, style))
                     .joined()

@@ -17,7 +17,7 @@ class AnswerTest {
     private static final String ANSWERS = """
         compared: `jsq` had the lowest p99 latency: 49.4 ms (95 % CI 47.1–51.7 ms).
         elections: The time to elect the first leader averaged 272 ms with `electionTimeout: 150ms..300ms`, 291 ms \
-        with `150ms..450ms` and 373 ms with `150ms..155ms`.
+        with `electionTimeout: 150ms..450ms` and 373 ms with `electionTimeout: 150ms..155ms`.
         hostile: With the default `</script><script>alert(1)</script><img src=x onerror=alert(2)>"'&${x}`, \
         the p99 write latency was 245 ms on average (expected: less than 200 ms).
         interrupted: With `heartbeat: 50ms` and `preVote: true`, the p99 write latency was 245 ms on average \

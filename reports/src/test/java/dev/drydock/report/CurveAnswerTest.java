@@ -24,12 +24,12 @@ class CurveAnswerTest {
     @Test
     void aCurveIsStatedFromEndToEnd() {
         assertThat(answer(SampleSweep.overLoad(10, 11, 12, 13, 40)))
-                .isEqualTo("The p99 latency rose from 10.0 ms at `load: 10%` to 40.0 ms at `50%`, mostly between"
+                .isEqualTo("The p99 latency rose from 10.0 ms at `load: 10%` to 40.0 ms at `load: 50%`, mostly between"
                         + " `40%` and `50%`.");
         assertThat(answer(SampleSweep.overLoad(90, 30, 10, 10, 10)))
                 .contains("fell from 90.0 ms")
-                .endsWith("to 10.0 ms at `30%`, then levelled off.");
-        assertThat(answer(SampleSweep.overLoad(10, 20, 30, 40, 50))).endsWith("at `50%`.");
+                .endsWith("to 10.0 ms at `load: 30%`, then levelled off.");
+        assertThat(answer(SampleSweep.overLoad(10, 20, 30, 40, 50))).endsWith("at `load: 50%`.");
     }
 
     @Test
@@ -45,13 +45,13 @@ class CurveAnswerTest {
                                         .toList(),
                                 List.of()));
 
-        assertThat(answer(sweep)).endsWith("at `20%`, then levelled off.");
+        assertThat(answer(sweep)).endsWith("at `load: 20%`, then levelled off.");
     }
 
     @Test
     void aTurnIsNamedOnlyIfItIsSignificant() {
         assertThat(answer(SampleSweep.overLoad(30, 10, 20, 30)))
-                .matches(".* fell from 30.0 .* to 10.0 .* at `20%`, then rose to 30.0 .*");
+                .matches(".* fell from 30.0 .* to 10.0 .* at `load: 20%`, then rose to 30.0 .*");
         assertThat(answer(SampleSweep.overLoad(10, 9.95, 20, 30)))
                 .contains("rose from 10.0")
                 .doesNotContain("fell");
@@ -103,7 +103,7 @@ class CurveAnswerTest {
                 new SampleSweep().curve("a", 10, 20, 30).curve("b", 15, 25, 20).with(Measures.LOST, 0.2);
 
         assertThat(answer(sweep))
-                .contains("at `30%`. With `b` and `load: 30%`, 20 %")
+                .contains("at `load: 30%`. With `b` and `load: 30%`, 20 %")
                 .doesNotContain("cross");
     }
 
@@ -125,7 +125,7 @@ class CurveAnswerTest {
         IntStream.of(1, 2, 3).forEach(i -> none.at(LOAD, i + "00%").p99(100 * i).overloaded());
 
         assertThat(answer(sweep))
-                .contains("at `30%`. At `load: 40%` and above, the system never reached a steady state")
+                .contains("at `load: 30%`. At `load: 40%` and above, the system never reached a steady state")
                 .doesNotContain("900");
         assertThat(answer(none))
                 .contains("The system never reached a steady state")
@@ -154,8 +154,9 @@ class CurveAnswerTest {
         sweep.at(LOAD, "50%");
 
         assertThat(answer(sweep))
-                .endsWith("at `30%`; with `load: 40%`, it is a lower bound in some trials; it could not be measured"
-                        + " with `load: 50%`.")
+                .endsWith(
+                        "at `load: 30%`; with `load: 40%`, it is a lower bound in some trials; it could not be measured"
+                                + " with `load: 50%`.")
                 .doesNotContain("fell");
     }
 

@@ -33,7 +33,7 @@ class SweepTablesTest {
 
         sweep.with(Measures.LOST, 0.6);
         assertThat(text(sweep))
-                .contains("40.0 ms !", "! The value leaves out lost")
+                .contains("40.0 ms !", "! The value excludes lost")
                 .doesNotContain("30.0 ms !");
     }
 

@@ -74,7 +74,7 @@ class VariantsInSentencesTest {
     }
 
     @Test
-    void aTerminalExplainsOnlyTheNamesThatItsTablesDoNotSuggest() {
+    void tablesCallVariantsWhatSentencesCallThem() {
         SampleSweep sweep = new SampleSweep()
                 .at(CALLER, "servers are told", PROTOCOL, "raft")
                 .with(Measures.GOODPUT, 10)
@@ -85,8 +85,11 @@ class VariantsInSentencesTest {
                 run(sweep, Map.of("servers are told", "cancellation", "budget (cure)", "a retry budget (cure)"));
 
         assertThat(TextReport.render(named, style))
-                .contains("Labels in the tables: \"servers are told\" = cancellation.");
-        assertThat(TextReport.render(run(sweep, Map.of()), style)).doesNotContain("Labels in the tables");
+                .contains("cancellation", "a retry budget (cure)")
+                .doesNotContain("servers are told");
+        assertThat(TextReport.render(run(sweep, Map.of()), style)).contains("servers are told");
+        assertThat(TextReport.render(run(sweep, Map.of("servers are told", "same", "budget (cure)", "same")), style))
+                .contains("servers are told", "budget (cure)");
     }
 
     @Test

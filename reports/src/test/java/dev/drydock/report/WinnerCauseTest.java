@@ -75,6 +75,6 @@ class WinnerCauseTest {
 
         assertThat(Answer.of(run).orElseThrow()).doesNotContain(" cut ");
         assertThat(Answer.to(run, Optional.empty()).rest())
-                .contains("With `jsq`, this delay was 5.00 ms, down from 90.0 ms.");
+                .contains("With `jsq`, that time fell from 90.0 ms to 5.00 ms.");
     }
 }

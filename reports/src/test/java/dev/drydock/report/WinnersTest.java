@@ -193,14 +193,13 @@ class WinnersTest {
     }
 
     @Test
-    void anUndecidedSweepNamesThePairThatNeedsMoreTrials() {
+    void anUndecidedSweepSaysHowManyTrialsItNeeds() {
         variant("a", 10, 30, 20);
         variant("twin", 10, 30, 20);
         variant("b", 31, 10, 20);
 
         assertThat(text(sweep.run()))
-                .containsPattern(
-                        "too few trials to rank the variants by .* \\(try --trials \\d+ to distinguish `a` from `b`\\)");
+                .containsPattern("too few trials to rank the variants by .* \\(try --trials \\d+\\)");
     }
 
     @Test

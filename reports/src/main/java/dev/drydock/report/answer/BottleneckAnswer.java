@@ -125,7 +125,7 @@ final class BottleneckAnswer {
 
     private Optional<String> detail() {
         if (!lacksCpu() && unsettlesAll) {
-            return Optional.of("the overloaded group also lost time to elections, although there was no fault");
+            return Optional.of("overload also triggered elections, with no fault injected");
         }
         return limit.kind() == Bottleneck.Kind.CLIENTS
                 ? busiest()

@@ -91,7 +91,7 @@ record CauseAnswer(
                 : what(blame)
                         + (blame.partOfLosses() >= NEARLY_ALL
                                 ? (endsTheResult() ? ", because " : " because ")
-                                : blame.partOfLosses() > 0.5 ? ", mostly because " : ", most often because ");
+                                : blame.partOfLosses() > 0.5 ? ", mostly because " : ", mainly because ");
         Optional<String> held = HeldAutoscaler.beside(cause, blame.variant()).map(this::obstacle);
         Optional<String> winner = blame.relief()
                 .filter(other -> leads(other.variant()))
@@ -116,23 +116,9 @@ record CauseAnswer(
 
     private String relief(Blame blame, Blame.Relief other) {
         CauseSummary cause = blame.cause();
-        return against(blame.variant(), other.variant()) + remaining(cause, other.amount()) + ", down from "
-                + amount(cause.amount(), cause) + (cause.share() > 0 ? "" : " per trial");
-    }
-
-    /** States how much of a cause another variant has, such as {@code no requests failed this way}. */
-    private String remaining(CauseSummary cause, double left) {
-        String amount = amount(left, cause);
-        if (cause.fate() == Fate.HAPPENED) {
-            String title = cause.cause().title();
-            return left == 0 ? "there were no " + title : "the number of " + title + " was " + amount;
-        }
-        String things = cause.of().noun() + "s ";
-        String verb = cause.fate() == Fate.UNANSWERED ? "were lost" : CauseWords.verb(cause);
-        String subject = left == 0
-                ? "no " + things
-                : cause.share() > 0 ? amount + " of " + things : "an average of " + amount + " " + things;
-        return subject + verb + " this way";
+        return against(blame.variant(), other.variant()) + CauseWords.cases(cause) + " fell from "
+                + amount(cause.amount(), cause) + " to " + amount(other.amount(), cause)
+                + (cause.share() > 0 ? "" : " per trial");
     }
 
     private String what(Blame blame) {
@@ -214,8 +200,8 @@ record CauseAnswer(
                         + winner.map(other -> cut(other.variant(), "that", time(other.nanos())))
                                 .orElse("")),
                 delay.relief().filter(any -> winner.isEmpty()).stream()
-                        .map(other -> against(delay.variant(), other.variant()) + "this delay was "
-                                + time(other.nanos()) + ", down from " + Quantities.time(delay.nanos())));
+                        .map(other -> against(delay.variant(), other.variant()) + "that time fell from "
+                                + Quantities.time(delay.nanos()) + " to " + time(other.nanos())));
     }
 
     /** Returns true if a variant ranks first, so that having less of the cause is why it wins. */
@@ -239,7 +225,7 @@ record CauseAnswer(
         return delay.time().ofOutage() && parts.size() > 1
                 ? Stream.of((run.variants().size() == 1 ? "" : new SettingWords(run).with(List.of(delay.variant())))
                         + "the " + (Variants.isBehindService(run, delay.time().of()) ? "group's " : "")
-                        + (delay.variant().trialsDone() > 1 ? "average " : "") + "outage included "
+                        + (delay.variant().trialsDone() > 1 ? "average " : "") + "outage breaks down as follows: "
                         + ListText.of(parts, "and"))
                 : Stream.empty();
     }

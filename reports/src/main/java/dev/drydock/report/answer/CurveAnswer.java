@@ -153,7 +153,7 @@ final class CurveAnswer {
         return words.of(curve.variants());
     }
 
-    /** Such as {@code fell from 9 ms at `count: 1` to 2 ms at `4`, then rose to 5 ms at `16`}. */
+    /** Such as {@code fell from 9 ms at `count: 1` to 2 ms at `count: 4`}. */
     private String course(Curve curve, boolean withKey) {
         String key = withKey ? axis.name() : "";
         List<Curve.Point> stops = curve.stops(curves.size());
@@ -171,7 +171,7 @@ final class CurveAnswer {
             String verb = !certain ? "went" : to.mean() > from.mean() ? "rose" : "fell";
             text.append(i == 1 ? verb + " from " + stated(from, key) : ", then " + verb);
             Optional<Curve.Point> level = curve.plateau().filter(any -> certain && stops.size() == 2);
-            text.append(" to ").append(stated(level.orElse(to), ""));
+            text.append(" to ").append(stated(level.orElse(to), key));
             if (stops.size() == 2 && !certain && to.isTestable(from)) {
                 Contrast ends = to.against(from);
                 text.append(
@@ -223,7 +223,7 @@ final class CurveAnswer {
         }
         return crossings.stream()
                 .findFirst()
-                .map(found -> found + (crossings.size() == 1 ? "" : ", and other curves cross too"));
+                .map(found -> found + (crossings.size() == 1 ? "" : "; other curves also cross"));
     }
 
     /**

@@ -69,7 +69,7 @@ record FindingWords(Question question, Selection chosen) {
                 said(
                         finding,
                         diskLoss(finding.found(Explanation.LostWrites.class))
-                                + ", so the violation does not imply a protocol bug");
+                                + ", so this failure does not imply a protocol bug");
             case NO_STEADY_STATE ->
                 List.of(
                         continues(finding) && !where(finding).isEmpty()
@@ -319,11 +319,7 @@ record FindingWords(Question question, Selection chosen) {
     private static String diskLoss(Explanation.LostWrites lost) {
         DiskLoss loss = lost.loss();
         return String.format(
-                Locale.ROOT,
-                "at %.1f s in trial %d, %s",
-                loss.nanos() / 1e9,
-                lost.trial().number(),
-                loss.what());
+                Locale.ROOT, "in trial %d, %s (at %.1f s)", lost.trial().number(), loss.what(), loss.nanos() / 1e9);
     }
 
     private static String behind(Explanation.LostWrites lost) {

@@ -7,7 +7,6 @@ import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.wording.MoreTrialsWords;
 import dev.drydock.report.wording.Quantities;
-import dev.drydock.report.wording.SettingWords;
 import dev.drydock.report.wording.Words;
 import dev.drydock.verdict.Effect;
 import dev.drydock.verdict.Losses;
@@ -32,8 +31,7 @@ final class KeyEffects {
         String what = Words.phrase(measure);
         Map<Effect.Kind, List<String>> keys = new TreeMap<>();
         List<String> changingLosses = new ArrayList<>();
-        String advice = "";
-        boolean ofPair = false;
+        boolean manyValues = false;
         long most = 0;
         for (String key : swept) {
             List<List<VariantRecord>> groups = groups(run, key);
@@ -43,9 +41,7 @@ final class KeyEffects {
             Effect effect = Effect.of(groups, measure);
             if (effect.trials() > most) {
                 most = effect.trials();
-                String pair = pair(run, key, groups, effect);
-                advice = MoreTrialsWords.option(most) + pair;
-                ofPair = !pair.isEmpty();
+                manyValues = groups.stream().anyMatch(group -> group.size() > 2);
             }
             keys.computeIfAbsent(effect.kind(), some -> new ArrayList<>())
                     .add(Words.code(VariantNames.shortKey(run, key)));
@@ -69,10 +65,12 @@ final class KeyEffects {
                     clauses.add("changing " + which + " made no difference" + (alone ? " to the " + what : ""));
                 case WITHIN_MARGIN ->
                     clauses.add(which + " had no significant effect" + (alone ? " on the " + what : "")
-                            + (losses.isEmpty() ? " (under " + Quantities.percent(Margin.SHARE) + ")" : losses));
+                            + (losses.isEmpty()
+                                    ? " (a change of under " + Quantities.percent(Margin.SHARE) + ")"
+                                    : losses));
                 case UNDECIDED -> {
                     // The sentence has just listed the values of the only key.
-                    String question = ofPair && swept.size() == 1
+                    String question = manyValues && swept.size() == 1
                             ? "rank the variants by " + what
                             : "tell whether " + which + (one ? " affects the " : " affect the ") + what;
                     List<String> losing =
@@ -82,7 +80,7 @@ final class KeyEffects {
                             : ListText.of(losing, "and") + " changed the loss rate, but "
                                     + (one ? "its effect" : "the effect of " + which)
                                     + " on the " + what + " needs more trials";
-                    clauses.add(open + " (try " + advice + ")");
+                    clauses.add(open + " (try " + MoreTrialsWords.option(most) + ")");
                 }
                 case CHANGES -> {}
             }
@@ -99,18 +97,6 @@ final class KeyEffects {
                         : Effect.of(groups, measure).kind())
                 .max(Comparator.naturalOrder())
                 .orElse(Effect.Kind.CHANGES);
-    }
-
-    /** Names the two values that need the most trials, if the key has others too. */
-    private static String pair(RunRecord run, String key, List<List<VariantRecord>> groups, Effect effect) {
-        List<String> names = effect.pair().stream()
-                .filter(variant -> variant.settings().containsKey(key))
-                .map(variant ->
-                        new SettingWords(run).value(key, variant.settings().get(key)))
-                .toList();
-        return groups.stream().allMatch(group -> group.size() == 2) || names.size() < 2
-                ? ""
-                : " to distinguish " + names.getFirst() + " from " + names.getLast();
     }
 
     /** Returns the sets of variants that differ in this key alone. */

@@ -56,15 +56,17 @@ final class SweepAnswer {
         } else if (results.size() == 1
                 && results.getFirst().variants().size() == run.variants().size()) {
             Result only = results.getFirst();
-            clauses.add(
-                    "in every variant, " + MeasureWords.clause(only.variants().getFirst(), only.summary(), false));
+            String clause = MeasureWords.clause(only.variants().getFirst(), only.summary(), false);
+            boolean never =
+                    only.summary().max() == 0 && !measure.traits().ifZero().isEmpty();
+            clauses.add((never ? "across all variants, " : "in every variant, ") + clause);
         } else if (!results.isEmpty()) {
             clauses.add(values(results));
             Effect.Kind strongest = KeyEffects.strongest(run, measure);
             boolean apart = strongest.compareTo(Effect.Kind.UNDECIDED) >= 0;
             (apart ? details : clauses).addAll(KeyEffects.clauses(run, measure, VariantNames.keys(run), apart));
             if (strongest == Effect.Kind.UNDECIDED) {
-                clauses.add("the difference may be due to chance");
+                clauses.add((results.size() > 2 ? "the differences" : "the difference") + " may be noise");
             }
             last = results.getLast().variants();
         }
@@ -148,10 +150,10 @@ final class SweepAnswer {
                 + (Means.needsSaying(run, measure) || isFractional(results) ? " averaged " : " was ");
         if (results.size() <= (VariantNames.keys(run).size() == 1 ? MOST_LISTED : 2)) {
             // After alternatives, another "and" would seem to continue them.
-            return was
-                    + (results.size() == 2 && !words.isShort(results.getFirst().variants())
-                            ? String.join(", versus ", stated(results))
-                            : ListText.of(stated(results), "and"));
+            boolean versus = results.size() == 2
+                    && results.getFirst().variants().size() > 1
+                    && !words.isShort(results.getFirst().variants());
+            return was + (versus ? String.join(", versus ", stated(results)) : ListText.of(stated(results), "and"));
         }
         // "The power of two choices" asks for that variant, wherever it ranks.
         List<Result> titled = results.subList(1, results.size() - 1).stream()
@@ -173,9 +175,9 @@ final class SweepAnswer {
 
     private List<String> stated(List<Result> results) {
         List<String> labels =
-                words.ofEach(results.stream().map(Result::variants).toList());
+                words.afterValues(results.stream().map(Result::variants).toList());
         return IntStream.range(0, results.size())
-                .mapToObj(i -> MeasureWords.value(results.get(i).summary()) + " with " + labels.get(i))
+                .mapToObj(i -> MeasureWords.value(results.get(i).summary()) + " " + labels.get(i))
                 .toList();
     }
 
@@ -199,6 +201,6 @@ final class SweepAnswer {
     }
 
     private String among(List<VariantRecord> some) {
-        return some.size() == run.variants().size() ? "in every variant, " : "with " + words.of(some) + ", ";
+        return some.size() == run.variants().size() ? "in every variant, " : words.with(some);
     }
 }

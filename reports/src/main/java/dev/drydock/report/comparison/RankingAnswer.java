@@ -184,7 +184,7 @@ public final class RankingAnswer {
             return ListText.of(names(competing.stream()), "and") + " had the same " + Words.phrase(measure) + ": "
                     + value;
         }
-        String superlative = Contests.best(measure) + (ofAll ? "" : " among eligible variants") + ": " + value;
+        String superlative = Contests.best(measure) + (ofAll ? "" : " of the variants that qualified") + ": " + value;
         if (contest.winner().isPresent()) {
             return best.name() + " had the " + superlative;
         }

@@ -17,6 +17,7 @@ import static j2html.TagCreator.span;
 import static j2html.TagCreator.text;
 
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.TrialCommand;
 import dev.drydock.report.chart.PageData;
 import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.player.PlayerCommand;
@@ -28,7 +29,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Section with the course of one trial. The page's script fills the list of trials and draws the charts. */
@@ -46,8 +46,6 @@ public final class CourseSection {
             new Swatch("unlisted", "up, but not listed"),
             new Swatch("fault", "fault"),
             new Swatch("operator", "operator"));
-
-    private static final Pattern LIVE = Pattern.compile("\\S*drydock live ");
 
     private CourseSection() {}
 
@@ -127,7 +125,7 @@ public final class CourseSection {
             return PlayerControls.ofStretch(Variants.isOfServices(run) && !Variants.beginWithQueue(run));
         }
         return iff(
-                LIVE.matcher(run.command()).lookingAt(),
+                TrialCommand.isLive(run.command()),
                 p(
                                 text("Live runs do not record messages. "),
                                 code("drydock view"),

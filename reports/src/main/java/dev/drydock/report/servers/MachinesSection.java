@@ -66,8 +66,8 @@ public final class MachinesSection implements SectionProvider {
         if (mean > 0) {
             String all = Quantities.format(mean, Measure.Unit.SHARE);
             String busiest = Quantities.format(trial.measures().get(Measures.MACHINES_CPU_MAX), Measure.Unit.SHARE);
-            blocks.add(new Block.Sentence("Containers used " + all + " of all cores"
-                    + (busiest.equals(all) ? "." : ", and " + busiest + " on the busiest machine.")));
+            blocks.add(new Block.Sentence("Containers used " + all + " of all CPU capacity"
+                    + (busiest.equals(all) ? "." : " (" + busiest + " on the busiest machine).")));
         }
         return blocks;
     }
@@ -88,8 +88,7 @@ public final class MachinesSection implements SectionProvider {
         Block table = table(byWorkload, machines);
         return all.stream().allMatch(each -> each.before() == each.after())
                 ? List.of(table)
-                : List.of(
-                        table, new Block.Note("An arrow leads from the initial number of replicas to the final one."));
+                : List.of(table, new Block.Note("Arrows show how the replica count changed from start to end."));
     }
 
     private static Block table(Map<String, List<MachineReplicas>> byWorkload, List<String> machines) {

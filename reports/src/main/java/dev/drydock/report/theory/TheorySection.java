@@ -6,6 +6,7 @@ import dev.drydock.record.Column;
 import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.SectionProvider;
+import dev.drydock.record.TrialCommand;
 import dev.drydock.report.wording.Quantities;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,8 +36,9 @@ public final class TheorySection implements SectionProvider {
         }
         boolean several =
                 lines.stream().map(line -> line.known().model()).distinct().count() > 1;
-        List<Column> columns = new ArrayList<>(List.of(
-                Column.text("measure"), Column.number("simulated"), Column.number("exact"), Column.number("z")));
+        String found = TrialCommand.isLive(run.command()) ? "measured" : "simulated";
+        List<Column> columns = new ArrayList<>(
+                List.of(Column.text("measure"), Column.number(found), Column.number("exact"), Column.number("z")));
         if (several) {
             columns.add(Column.text("model").ifItFits());
         }
@@ -44,10 +46,9 @@ public final class TheorySection implements SectionProvider {
         blocks.add(new Block.Table(
                 columns,
                 lines.stream().map(line -> row(line).subList(0, columns.size())).toList()));
-        blocks.add(new Block.Note(
-                "z: how far the simulated mean lies above the exact value, in standard errors; between -2"
-                        + " and 2 in 95 % of cases."));
-        blocks.add(new Block.Note("Models: " + Theories.models(run) + "."));
+        blocks.add(new Block.Note("z is the " + found
+                + " mean minus the exact value, in standard errors. It is between -2" + " and 2 in 95 % of cases."));
+        blocks.add(new Block.Note("Queueing models used: " + Theories.models(run) + "."));
         Theories.notes(run).forEach(note -> blocks.add(new Block.Note(note)));
         blocks.add(new Block.More(lines.stream()
                 .map(line -> "Source for " + line.known().model() + ": "

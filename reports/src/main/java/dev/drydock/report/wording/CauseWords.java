@@ -59,6 +59,19 @@ public final class CauseWords {
         };
     }
 
+    /** Returns words such as {@code failures from this cause}, or the title if it is neither a loss nor a repetition. */
+    public static String cases(CauseSummary cause) {
+        String repetitions = !cause.of().noun().equals("message")
+                ? "resends"
+                : cause.measure().endsWith(QueueMeasures.DUPLICATES) ? "duplicates" : "redeliveries";
+        return switch (cause.fate()) {
+            case FAILED -> "failures from this cause";
+            case UNANSWERED -> "losses from this cause";
+            case REPEATED -> repetitions + " from this cause";
+            case HAPPENED -> cause.cause().title();
+        };
+    }
+
     /** Returns the label of a cause. Those of a queue's repetitions say so themselves; retries have the labels of losses. */
     public static String title(CauseSummary cause) {
         boolean ofQueue = cause.measure().endsWith(QueueMeasures.REDELIVERED)

@@ -50,7 +50,8 @@ record CloseCall(RunRecord run, int variant, Expectation expectation) {
         Grounds grounds = expectation.grounds();
         VariantRecord record = run.variants().get(variant);
         String with = new SettingWords(run).with(List.of(record));
-        return RunOutcome.capital(with + Words.code(expectation.text())) + " is too close to call: "
+        return RunOutcome.capital(with + Words.code(expectation.text()))
+                + (grounds.cause() == Grounds.Cause.BACKLOG ? " needs more trials: " : " is too close to call: ")
                 + switch (grounds.cause()) {
                     case FEW_REQUESTS -> "there were too few requests";
                     case BACKLOG -> "the backlog kept growing in " + value(Measure.Unit.SHARE, "of the trials");

@@ -1,7 +1,6 @@
 package dev.drydock.report.wording;
 
 import dev.drydock.protocol.text.CountText;
-import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Ending;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
@@ -31,10 +30,15 @@ public final class EndingWords {
             clauses.add(clause(run, alike));
         }
 
+        int more = clauses.size() - MOST_STATED;
         return clauses.isEmpty()
                 ? Optional.empty()
-                : Optional.of(capital(ListText.first(clauses, MOST_STATED, "; "), run)
-                        + (clauses.size() > MOST_STATED ? ", which --json lists" : "") + ".");
+                : Optional.of(capital(
+                                String.join(
+                                        "; ",
+                                        clauses.stream().limit(MOST_STATED).toList()),
+                                run) + (more > 0 ? ". Add --json to see " + CountText.of(more, "more problem") : "")
+                        + ".");
     }
 
     private static String clause(RunRecord run, List<Found> alike) {
@@ -47,13 +51,10 @@ public final class EndingWords {
         int trials = same.stream().mapToInt(each -> each.ending().trials()).sum();
         int all = variants.stream().mapToInt(VariantRecord::trialsDone).sum();
         int others = alike.size() - same.size();
-        return (variants.size() == run.variants().size() ? "" : "with " + new SettingWords(run).of(variants) + ", ")
+        return new SettingWords(run).with(variants)
                 + first.ending().text()
                 + (trials < all ? extent(trials, all) : "")
-                + (others > 0
-                        ? ", and " + CountText.of(others, "other variant has", "other variants have")
-                                + " a similar result"
-                        : "");
+                + (others > 0 ? " (and similarly in " + CountText.of(others, "other variant") + ")" : "");
     }
 
     /** Returns the ending with the trials that have it, such as {@code web keeps crashing in 2 of 5 trials}. */

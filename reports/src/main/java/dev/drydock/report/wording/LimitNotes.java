@@ -1,8 +1,10 @@
 package dev.drydock.report.wording;
 
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Circumstance;
 import dev.drydock.record.ModelLimit;
 import dev.drydock.record.RunRecord;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -35,14 +37,15 @@ public final class LimitNotes {
         return Optional.ofNullable(run.systems().get(LIBRARY)).map(version -> LIBRARY + " " + version);
     }
 
-    /** Returns words such as {@code Kafka 4.1.1, Kubernetes 1.34}; empty if the run borrows from no real system. */
+    /** Returns words such as {@code Kafka 4.1.1 and Kubernetes 1.34}; empty if the run borrows from no real system. */
     public static Optional<String> systems(RunRecord run) {
-        return run.systems().entrySet().stream()
+        List<String> all = run.systems().entrySet().stream()
                 .filter(system -> !system.getKey().equals(LIBRARY))
                 .map(system -> system.getKey() + " " + system.getValue()
                         + (system.getKey().equals(CONNECTIONS) && library(run).isPresent()
                                 ? " for the connections"
                                 : ""))
-                .reduce((first, second) -> first + ", " + second);
+                .toList();
+        return all.isEmpty() ? Optional.empty() : Optional.of(ListText.of(all, "and"));
     }
 }

@@ -24,7 +24,7 @@ import java.util.function.UnaryOperator;
 public final class Means {
     /** Explains the stars in a table of variants. */
     public static final String STAR =
-            "★ marks a clear winner, whose interval overlaps no other. A variant cannot win if it fails a"
+            "★ marks a clear winner, whose interval overlaps no other. A variant gets no ★ if it fails a"
                     + " check, has an invalid setting, loses more requests than the others or has no steady state.";
 
     /** Prefix for a lower bound. */
@@ -178,9 +178,9 @@ public final class Means {
                 .anyMatch(variant -> measures.stream()
                         .anyMatch(measure -> LeftOut.of(measure, variant).isPresent()
                                 && Variants.summary(variant, measure.name()).isPresent()))) {
-            notes.add(LeftOutWords.SIGN.strip() + " The value leaves out lost "
+            notes.add(LeftOutWords.SIGN.strip() + " The value excludes lost "
                     + (Variants.isOfServices(run) ? Variants.noun(run) : "request")
-                    + "s, which could have changed it.");
+                    + "s and may be biased.");
         }
         boolean missing = run.variants().stream()
                 .anyMatch(variant -> variant.summary().stream()
@@ -227,8 +227,8 @@ public final class Means {
             reasons.add(RISING_REASON);
         }
         LeftOut.of(summary.measure(), variant)
-                .ifPresent(out -> reasons.add(LeftOutWords.clause(out) + ", and values marked '"
-                        + LeftOutWords.SIGN.strip() + "' leave them out."));
+                .ifPresent(out -> reasons.add("values marked '" + LeftOutWords.SIGN.strip() + "' cover only successes; "
+                        + LeftOutWords.clause(out) + "."));
         return reasons;
     }
 

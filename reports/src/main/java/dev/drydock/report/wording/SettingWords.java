@@ -9,7 +9,7 @@ import dev.drydock.record.VariantRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -56,12 +56,32 @@ public final class SettingWords {
                 .isPresent();
     }
 
-    /** Returns the words for several sets. If the run sweeps one key, later values leave it out, unless they have no unit. */
-    public List<String> ofEach(List<List<VariantRecord>> sets) {
+    /**
+     * Returns words to follow a value for each of several sets, such as {@code with Raft}. If the run sweeps one key, later
+     * words leave it out, and numbers keep it. If any set needs several settings, all are in brackets: {@code (Raft, 5 nodes)}.
+     */
+    public List<String> afterValues(List<List<VariantRecord>> sets) {
         boolean oneKey = VariantNames.keys(run).size() == 1;
+        boolean compound = sets.stream().anyMatch(some -> naming(some).size() > 1);
         return IntStream.range(0, sets.size())
-                .mapToObj(i -> text(naming(sets.get(i)), i == 0 || !oneKey) + others(sets.get(i)))
+                .mapToObj(i -> {
+                    List<VariantRecord> some = sets.get(i);
+                    return compound ? bracketed(some) : "with " + text(naming(some), i == 0 || !oneKey) + others(some);
+                })
                 .toList();
+    }
+
+    private String bracketed(List<VariantRecord> some) {
+        List<String> parts = naming(some).stream().map(each -> text(each, true)).toList();
+        return "("
+                + (parts.isEmpty()
+                        ? text(List.of())
+                        : String.join(naming(some).getLast().values().size() > 1 ? "; " : ", ", parts))
+                + (isExample(some) ? ", and " + CountText.grouped(some.size() - 1, "other variant") : "") + ")";
+    }
+
+    private boolean isExample(List<VariantRecord> some) {
+        return some.size() > 1 && distinctive(some).isEmpty();
     }
 
     private List<Setting> naming(List<VariantRecord> some) {
@@ -69,9 +89,7 @@ public final class SettingWords {
     }
 
     private String others(List<VariantRecord> some) {
-        return some.size() == 1 || distinctive(some).isPresent()
-                ? ""
-                : " (and " + CountText.grouped(some.size() - 1, "other variant") + ")";
+        return isExample(some) ? " (and " + CountText.grouped(some.size() - 1, "other variant") + ")" : "";
     }
 
     /** Returns some of the settings of a variant. */
@@ -79,32 +97,6 @@ public final class SettingWords {
         SortedMap<String, String> some = new TreeMap<>(variant.settings());
         some.keySet().retainAll(keys);
         return text(settings(some.isEmpty() ? variant.settings() : some));
-    }
-
-    /** Returns one value of a key that the sentence has already named. */
-    public String value(String key, String value) {
-        return name(key, value, isBare(value));
-    }
-
-    /** Returns a legend of the values that sentences call by a quite different name; empty if there are none. */
-    public Optional<String> glossary() {
-        List<String> entries = new ArrayList<>();
-        for (String key : VariantNames.keys(run)) {
-            for (String value : values(run.variants(), key)) {
-                String written = withoutRemark(VariantNames.shown(value));
-                title(key, value)
-                        .map(SettingWords::withoutRemark)
-                        .filter(title -> !letters(title).contains(letters(written)))
-                        .ifPresent(title -> entries.add(Words.setting("", written) + " = " + title));
-            }
-        }
-        return entries.isEmpty()
-                ? Optional.empty()
-                : Optional.of("Labels in the tables: " + String.join("; ", entries) + ".");
-    }
-
-    private static String letters(String name) {
-        return name.toLowerCase(Locale.ROOT).replaceAll("[\\s-]", "");
     }
 
     /** Begins a clause with words such as {@code with 3 nodes, }; nothing for all variants. */
@@ -177,23 +169,19 @@ public final class SettingWords {
             return "the default settings";
         }
         return settings.stream()
-                .map(each -> (settings.size() > 1 && each.values().size() == 2 ? "either " : "")
-                        + ListText.of(
-                                IntStream.range(0, each.values().size())
-                                        .mapToObj(i -> name(
-                                                each.key(),
-                                                each.values().get(i),
-                                                i == 0
-                                                        && (withKeys
-                                                                || isBare(each.values()
-                                                                        .get(i)))))
-                                        .toList(),
-                                "or"))
+                .map(each -> (settings.size() > 1 && each.values().size() == 2 ? "either " : "") + text(each, withKeys))
                 .collect(Collectors.joining(" and "));
     }
 
-    private static boolean isBare(String value) {
-        return withoutRemark(value).matches("[\\d.]+|true|false");
+    /** Only the first value has the key, which a number always needs. */
+    private String text(Setting setting, boolean withKey) {
+        List<String> values = setting.values();
+        boolean keyed = withKey || Words.needsKey(withoutRemark(values.getFirst()));
+        return ListText.of(
+                IntStream.range(0, values.size())
+                        .mapToObj(i -> name(setting.key(), values.get(i), i == 0 && keyed))
+                        .toList(),
+                "or");
     }
 
     private String name(String key, String value, boolean withKey) {
@@ -248,12 +236,17 @@ public final class SettingWords {
         return VariantNames.isPolicy(key) || key.equals("nodes.group.protocol");
     }
 
+    private boolean isProperName(String key, String value) {
+        return title(key, value).filter(title -> title.matches("[A-Z].*")).isPresent();
+    }
+
     /** A named point needs only its name. */
     private List<Setting> settings(SortedMap<String, String> settings) {
         List<String> implied = settings.containsKey(VariantNames.POINT) ? VariantNames.impliedByPoint(run) : List.of();
         return settings.entrySet().stream()
                 .filter(setting -> !implied.contains(setting.getKey()))
-                .sorted(Comparator.comparing(setting -> !isMain(setting.getKey())))
+                .sorted(Comparator.comparing((Map.Entry<String, String> setting) -> !isMain(setting.getKey()))
+                        .thenComparing(setting -> !isProperName(setting.getKey(), setting.getValue())))
                 .map(setting -> new Setting(setting.getKey(), List.of(setting.getValue())))
                 .toList();
     }

@@ -45,7 +45,7 @@ class MachinesSectionTest {
             workload      m1      m2
             web        1 → 2   2 → 1
             db                     1
-            An arrow leads from the initial number of replicas to the final one.
+            Arrows show how the replica count changed from start to end.
 
             """);
     }

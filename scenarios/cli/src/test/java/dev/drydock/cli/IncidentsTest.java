@@ -105,7 +105,7 @@ class IncidentsTest {
                 .anyMatch(sentence -> sentence.matches(
                         Pattern.quote("With "
                                         + new SettingWords(run)
-                                                .of(List.of(run.variants().getLast()))) + ", .* down from .*"));
+                                                .of(List.of(run.variants().getLast()))) + ", .* fell from .*"));
         assertThat(run.variants().stream()
                         .flatMap(variant -> variant.trials().stream())
                         .mapToLong(TrialRecord::events)

@@ -45,7 +45,7 @@ class BottleneckTest {
         assertThat(trial.bottlenecks()).singleElement().satisfies(found -> {
             assertThat(found.tier()).isEqualTo("store");
             assertThat(found.load())
-                    .isEqualTo("`store` has a load of 102/s (60/s from web, 42/s from admin) and a capacity of 100/s");
+                    .isEqualTo("`store` receives 102/s (60/s from web, 42/s from admin) but can handle only 100/s");
             assertThat(found.excess()).isCloseTo(2 / 102.0, within(1e-9));
             assertThat(found.affected()).containsExactly("web", "admin", "store");
         });
@@ -101,10 +101,10 @@ class BottleneckTest {
             100 | stay with 1 server         | work: 10ms, servers: { count: 4 }, balancer: { policy: pick-first }
             200 | stay with 2 servers        | work: 10ms, servers: { count: 4 }, balancer: { policy: round-robin, connections: { size: 2 } }
             50  | s2 gets 50 % of the work   | work: 10ms, fanOut: { count: 2 }, servers: { groups: [ { count: 1 }, { count: 1, speed: 0.5 } ] }, balancer: { policy: jsq }
-            100 | s2 has 50 % of it          | work: 10ms, servers: { groups: [ { count: 1, speed: 4 }, { count: 1, speed: 0.5 } ] }, RANDOM
-            125 | s1 has 80 % of it          | work: 10ms, servers: { groups: [ { count: 1, weight: 4 }, { count: 1 } ] }, balancer: { policy: weighted-random }
-            100 | and a capacity of 100/s        | work: 10ms, caller: { timeout: 1m }, RANDOM
-            150 | and a capacity of 150/s        | work: 10ms, servers: { count: 2, faults: [ { at: 0s, slow: s1, factor: 2 } ] }, balancer: { policy: jsq }
+            100 | s2 gets 50 % of that       | work: 10ms, servers: { groups: [ { count: 1, speed: 4 }, { count: 1, speed: 0.5 } ] }, RANDOM
+            125 | s1 gets 80 % of that       | work: 10ms, servers: { groups: [ { count: 1, weight: 4 }, { count: 1 } ] }, balancer: { policy: weighted-random }
+            100 | can handle only 100/s      | work: 10ms, caller: { timeout: 1m }, RANDOM
+            150 | can handle only 150/s      | work: 10ms, servers: { count: 2, faults: [ { at: 0s, slow: s1, factor: 2 } ] }, balancer: { policy: jsq }
             """)
     void theCapacityOfAServiceIsItsNarrowestLimit(double capacity, String reason, String service) {
         String scenario = """
@@ -123,7 +123,7 @@ class BottleneckTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            300 | a capacity of 300/s                 | rabbitmq: { prefetch: 1 }
+            300 | can handle only 300/s               | rabbitmq: { prefetch: 1 }
             150 | a prefetch of 1                 | rabbitmq: { prefetch: 1 }, latency: 5ms
             100 | one consumer gets 100 %         | rabbitmq: { single-active-consumer: true }
             200 | one consumer gets 50 % of the messages from 2 partitions | kafka: { partitions: 2 }
@@ -318,7 +318,7 @@ class BottleneckTest {
 
         assertThat(trial.bottlenecks()).singleElement().satisfies(found -> {
             assertThat(found.load())
-                    .isEqualTo("`web` has a load of 200/s; s4 has 25 % of it (50/s) and a capacity of 20/s");
+                    .isEqualTo("`web` receives 200/s; s4 gets 25 % of that (50/s) but can handle only 20/s");
             assertThat(found.excess()).isCloseTo((10 + 30) / 200.0, within(1e-9));
         });
     }
@@ -348,7 +348,7 @@ class BottleneckTest {
         assertThat(trial.bottlenecks())
                 .singleElement()
                 .satisfies(found -> assertThat(found.load())
-                        .matches("`store` has a load of 1\\d\\d/s from web and a capacity of 100/s"));
+                        .matches("`store` receives 1\\d\\d/s from web but can handle only 100/s"));
     }
 
     @Test

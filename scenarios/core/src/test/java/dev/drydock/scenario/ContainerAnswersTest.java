@@ -59,7 +59,7 @@ class ContainerAnswersTest {
                         services: { db: { work: 480ms, servers: { cores: 9 }, balancer: { policy: random } } }
                         queues: { jobs: { %s, publish: { constant: 15/s }, consumers: { containers: web, work: 20ms, calls: [ { service: db } ] } } }
                         """.formatted(broker)))
-                .containsPattern("the autoscaler watched CPU use, which stayed at [78] %")
+                .containsPattern("the autoscaler saw CPU use stay at [78] %")
                 .contains("autoscale." + key);
     }
 
@@ -108,7 +108,7 @@ class ContainerAnswersTest {
                 "web: { " + web + " }, job: { replicas: 2, idleCpu: 1 }",
                 API.formatted(1) + "sweep: { services.api.caller.timeout: [2s, 3s] }\nanswer: [sojourn.p99]");
 
-        assertThat(answer(run)).contains(". Most of it was spent", "`job` took", why);
+        assertThat(answer(run)).contains(". Most of it was spent", "`job` used", why);
         assertThat(run.variants()
                         .getFirst()
                         .times()

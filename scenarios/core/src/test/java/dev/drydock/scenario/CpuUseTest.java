@@ -221,9 +221,9 @@ class CpuUseTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "cpu: 1 | 60% | 5ms, holdsCore: true, calls: [ { service: bank } ] | 2 | autoscaler watched CPU use, which stayed at \\d+ %: threads were waiting for `bank` \\(`autoscale.cpu: 60%`\\)",
-                "cpu: 2 | 60% | 60ms | 1 | autoscaler watched CPU use, which stayed at \\d+ %: `servers.cores` gives a replica 1 thread",
-                "cpu: 0.5, cpuLimit: 0.5 | 95% | 60ms | 4 | autoscaler watched CPU use, which stayed at \\d+ %: a `cpuLimit` of 0.5 caps it",
+                "cpu: 1 | 60% | 5ms, holdsCore: true, calls: [ { service: bank } ] | 2 | autoscaler saw CPU use stay at \\d+ %; threads were waiting for `bank` \\(`autoscale.cpu: 60%`\\)",
+                "cpu: 2 | 60% | 60ms | 1 | autoscaler saw CPU use stay at \\d+ %; `servers.cores` gives a replica 1 thread",
+                "cpu: 0.5, cpuLimit: 0.5 | 95% | 60ms | 4 | autoscaler saw CPU use stay at \\d+ %; a `cpuLimit` of 0.5 caps it",
                 "cpu: 0.1, cpuLimit: 0.1 | 80% | 150ms | 4 | CPU limit held utilisation at \\d+ %, hiding demand from the autoscaler \\(`cpuLimit`\\)"
             })
     void theAnswerSaysWhatHidTheLoadFromTheAutoscaler(String cpu, String target, String work, int threads, String why) {
@@ -249,7 +249,7 @@ class CpuUseTest {
         assertThat(trial.measures().get("web.cpu")).isCloseTo(0.05, within(0.002));
         assertThat(trial.causes())
                 .anyMatch(count ->
-                        count.cause().reason().endsWith(": threads were waiting for mail (autoscale.queueLength)"));
+                        count.cause().reason().endsWith("; threads were waiting for mail (autoscale.queueLength)"));
     }
 
     @Test

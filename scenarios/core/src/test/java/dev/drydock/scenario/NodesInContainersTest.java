@@ -93,7 +93,7 @@ class NodesInContainersTest {
         assertThat(median(trial, "processor")).isCloseTo(10e6, within(1e3));
         assertThat(median(trial, "cores-shared")).isCloseTo(30e6, within(1e3));
         assertThat(trial.times().getFirst().largest().cause().reason())
-                .contains("batch took 0.75 of 1 core", "etcd (cpu)");
+                .contains("batch used 0.75 of 1 core", "etcd (cpu)");
     }
 
     /** It is throttled for 80 % of the time, and then for another 40 ms on average. */

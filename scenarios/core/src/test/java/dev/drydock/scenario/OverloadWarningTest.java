@@ -29,7 +29,7 @@ class OverloadWarningTest {
     void namesTheTierWithItsLoadAndItsCapacity(String web, String store) {
         assertThat(warnings(web, store, ""))
                 .containsExactly(
-                        "services.store is overloaded: `store` has a load of 140/s from web and a capacity of 125/s.");
+                        "services.store is overloaded: `store` receives 140/s from web but can handle only 125/s.");
     }
 
     @ParameterizedTest
@@ -52,6 +52,6 @@ class OverloadWarningTest {
         assertThat(warnings("", "", "sweep: { services.store.work: [20ms, 10ms, 40ms] }"))
                 .singleElement()
                 .asString()
-                .contains("in every variant: at best, `store` has a load of 140/s from web and a capacity of 100/s");
+                .contains("in every variant: at best, `store` receives 140/s from web but can handle only 100/s");
     }
 }

@@ -67,7 +67,7 @@ class OverloadedCalleeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"cores: 20, more consumers would need more partitions", "cores: 1, (servers.count of store)"})
+    @CsvSource({"cores: 20, adding consumers requires more partitions", "cores: 1, (servers.count of store)"})
     void tooFewPartitionsAreNamedIfTheServiceHasRoom(String cores, String words) {
         TrialRecord trial = InlineTrials.trial("""
                 duration: 30s

@@ -48,7 +48,7 @@ class SlowFaultCausesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            slowDisk: [n2, n3], factor: 10 | slow-disk      | 36 | disk        | 4 | a fault slowed the disk on n2 and n3 by a factor of 10 (faults: slowDisk)
+            slowDisk: [n2, n3], factor: 10 | slow-disk      | 36 | disk        | 4 | a fault slowed disk writes on n2 and n3 by a factor of 10 (faults: slowDisk)
             slow: n1, factor: 7.5          | slow-processor | 13 | processor   | 2 | a fault slowed the CPU on n1 by a factor of 7.5 (faults: slow)
             network: { slower: 10 }        | slow-network   | 36 | replication | 2 | a fault slowed the network by a factor of 10 (faults: slower)
             """)

@@ -34,7 +34,7 @@ public record ShortStory(
 
     /** Returns the reason why a failure has no story. */
     public static ShortStory none(String why) {
-        return new ShortStory("There is no counterexample, because " + why + ".", List.of(), "", false, "", "");
+        return new ShortStory("No counterexample is shown because " + why + ".", List.of(), "", false, "", "");
     }
 
     /** Returns the story of a run; empty if none was looked for. */

@@ -5,6 +5,7 @@ import java.util.regex.Pattern;
 /** The command that repeats one trial of a run: the command of the run with the number of the trial added. */
 public final class TrialCommand {
     private static final Pattern SIMULATES = Pattern.compile("\\S*drydock (run|compare) ");
+    private static final Pattern LIVE = Pattern.compile("\\S*drydock live ");
 
     /** An option of a search with its value, which may be quoted. */
     private static final Pattern SEARCHES = Pattern.compile(" --(?:find|over) (?:'[^']*'|\\S)+");
@@ -34,6 +35,11 @@ public final class TrialCommand {
     public static String named(String command, int variants, int variant, int trial) {
         String again = of(command, variants, variant, trial);
         return "trial " + trial + (again.isEmpty() ? "" : " (" + again + ")");
+    }
+
+    /** Returns true if this is the command of a live run. */
+    public static boolean isLive(String command) {
+        return LIVE.matcher(command).lookingAt();
     }
 
     /** True if this command of a run can repeat one of its trials. */

@@ -10,13 +10,8 @@ import java.util.List;
  * What the trials show about the effect of a swept key on a measure.
  *
  * @param trials the total number that should decide; 0 unless it is undecided
- * @param pair the two variants that need that many; empty unless it is undecided
  */
-public record Effect(Kind kind, long trials, List<VariantRecord> pair) {
-    private Effect(Kind kind, long trials) {
-        this(kind, trials, List.of());
-    }
-
+public record Effect(Kind kind, long trials) {
     /** The possible results. Where the other keys lead to several, the last one counts. */
     public enum Kind {
         /** The values are identical. */
@@ -76,15 +71,12 @@ public record Effect(Kind kind, long trials, List<VariantRecord> pair) {
                         .anyMatch(higher -> differOtherwise(least, higher, pairs))) {
             return new Effect(Kind.CHANGES, 0);
         }
-        Effect hardest = new Effect(Kind.WITHIN_MARGIN, 0);
-        for (int i = 0; i < contrasts.size(); i++) {
-            long trials =
-                    contrasts.get(i).isWithinMargin() ? 0 : contrasts.get(i).trialsToDecide(pairs);
-            if (trials > hardest.trials()) {
-                hardest = new Effect(Kind.UNDECIDED, trials, List.of(least, all.get(i + 1)));
-            }
-        }
-        return hardest;
+        long trials = contrasts.stream()
+                .filter(contrast -> !contrast.isWithinMargin())
+                .mapToLong(contrast -> contrast.trialsToDecide(pairs))
+                .max()
+                .orElse(0);
+        return new Effect(trials > 0 ? Kind.UNDECIDED : Kind.WITHIN_MARGIN, trials);
     }
 
     /** A few trials that all go from 0 to 1 prove little by themselves, but they are no accident if another measure differs too. */

@@ -110,7 +110,7 @@ final class GuestAnswer {
                             .until(watch::endsReduction))
                     .map(found -> found.isTold() || !watch.endsReduction()
                             ? found
-                            : ShortStory.none("the search for it was interrupted"));
+                            : ShortStory.none("the search was interrupted"));
         });
     }
 

@@ -86,9 +86,9 @@ final class StoryWatch {
 
     private String whyStopped() {
         return late
-                ? "the search for it reached its time limit. To search longer, repeat the command with --story-time "
+                ? "the search timed out. To search longer, repeat the command with --story-time "
                         + words(limit.multipliedBy(4)) + " in place of " + words(limit)
-                : "the search for it was interrupted. To search again, repeat the command";
+                : "the search was interrupted. To search again, repeat the command";
     }
 
     /** Returns a time as the option takes it. */

@@ -72,7 +72,9 @@ final class IstioTest {
     void keysOfTheScenarioWin() throws IOException {
         String hashed = FILE.replace("outlierDetection", "loadBalancer: { consistentHash: {} }, outlierDetection");
         Done done = run(hashed, "caller: { deadline: 1s }, balancer: { policy: { power-of-d: { d: 2 } }, maxconn: 4 }");
-        assertThat(done.out()).as(done.err()).containsIgnoringWhitespaces("The table omits the error rate");
+        assertThat(done.out())
+                .as(done.err())
+                .containsIgnoringWhitespaces("were always 0 and are not shown: error rate");
         assertThat(done.out() + done.err()).containsIgnoringWhitespaces("consistentHash (istio.yaml:4)");
     }
 

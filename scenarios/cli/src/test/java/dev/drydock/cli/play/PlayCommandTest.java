@@ -89,8 +89,9 @@ class PlayCommandTest {
         assertThat(run.status()).isEqualTo(1);
         assertThat(run.out().replace('\n', ' '))
                 .contains(
-                        "At 2.0 s in trial 1, n1",
-                        "the violation does not imply a protocol bug",
+                        "In trial 1, n1",
+                        "(at 2.0 s)",
+                        "this failure does not imply a protocol bug",
                         "A disk in it loses writes");
         assertThat(story).content().contains(step);
         assertThat(play("", story).err()).isEmpty();

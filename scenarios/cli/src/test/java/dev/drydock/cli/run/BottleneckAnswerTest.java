@@ -36,7 +36,7 @@ class BottleneckAnswerTest {
     void itHasTheArithmeticAlsoForAStoredRun() {
         Answered run = run(TIERS);
 
-        assertThat(run.answer()).contains("Overloaded: `store` has a load of 51/s from web and a capacity of 50/s. ");
+        assertThat(run.answer()).contains("Overloaded: `store` receives 51/s from web but can handle only 50/s. ");
         assertThat(Answer.of(run.run(), Optional.empty())).contains(run.answer());
     }
 
@@ -62,14 +62,14 @@ class BottleneckAnswerTest {
     void aFailedExpectationIsFollowedByTheCause() {
         assertThat(run(TIERS + "expect: [ p99(sojourn) < 1ms ]").answer())
                 .contains("(expected: less than 1 ms)")
-                .contains("`store` has a load of 51/s from web and a capacity of 50/s");
+                .contains("`store` receives 51/s from web but can handle only 50/s");
     }
 
     @Test
     void aSweepNamesTheVariantThatComesClosest() {
         assertThat(run(TIERS + "sweep: { services.store.work: [10ms, 25ms, 50ms] }")
                         .text())
-                .contains("With `work: 25ms`, `store` has a load of 51/s from web and a capacity of 40/s.");
+                .contains("With `work: 25ms`, `store` receives 51/s from web but can handle only 40/s.");
     }
 
     @Test

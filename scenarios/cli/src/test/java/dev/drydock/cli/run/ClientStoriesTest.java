@@ -98,7 +98,7 @@ class ClientStoriesTest {
     void saysWhyAGroupThatIsNotStuckHasNone() {
         String scenario = TRIAL.formatted("", "none", WRITES, "8B").replace("1ms..20ms", "400ms");
         Answered run = Answered.by(folder, "run", scenario, "--plugin", plugin);
-        assertThat(run.text()).contains("There is no counterexample, because the group is not stuck after the steps");
+        assertThat(run.text()).contains("No counterexample is shown because the group is not stuck after the steps");
     }
 
     @Test

@@ -32,7 +32,7 @@ class CureAnswersTest {
                 """);
 
         assertThat(run.cause().key()).isEqualTo("balancer.policy");
-        assertThat(run.why()).containsPattern("With `jsq`, this delay was .*, down from");
+        assertThat(run.why()).containsPattern("With `jsq`, that time fell from .* to");
     }
 
     /** The crash and the return each cause one rebalance. */

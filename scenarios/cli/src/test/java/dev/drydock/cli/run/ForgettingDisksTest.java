@@ -31,7 +31,7 @@ class ForgettingDisksTest {
 
         assertThat(run.answer())
                 .containsPattern(
-                        "At 1.0 s in trial 1, n\\d lost its whole disk, and a member ended \\d+ entries behind");
+                        "In trial 1, n\\d lost its whole disk \\(at 1.0 s\\), and a member ended \\d+ entries behind");
         assertThat(run.mean("messagesPerOperation")).isLessThan(10);
     }
 

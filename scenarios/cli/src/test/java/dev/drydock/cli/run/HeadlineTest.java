@@ -182,7 +182,7 @@ class HeadlineTest {
 
         assertThat(swept.answer())
                 .endsWith(
-                        "s1 has 50 % of it (150/s) and a capacity of 100/s. The system never reached a steady state.");
+                        "s1 gets 50 % of that (150/s) but can handle only 100/s. The system never reached a steady state.");
         assertThat(swept.text()).contains("each 2 trials of 5 s to 10 s", " s ↑");
         assertThat(compared.answer()).contains("never reached a steady state").doesNotContain("lowest");
         assertThat(compared.text()).doesNotContain("p = ", "1 ★");
@@ -260,7 +260,7 @@ class HeadlineTest {
         assertThat(run.why())
                 .contains(
                         "`maxPending` made no difference to the p99 write latency.",
-                        "With `latency: 5ms`, this delay was 10.0 ms, down from ");
+                        "With `latency: 5ms`, that time fell from 100 ms to 10.0 ms");
     }
 
     @Test
@@ -528,7 +528,8 @@ class HeadlineTest {
         assertThat(run.cause().variants()).containsExactly(run.run().variants().getLast());
         assertThat(run.answer() + Answer.to(run.run(), Optional.empty()).notices())
                 .containsOnlyOnce("timeout: 2s")
-                .containsOnlyOnce("timeout: 4s")
+                .containsOnlyOnce("With `timeout: 4s`")
+                .doesNotContain("workload.timeout")
                 .contains("With `timeout: 4s`, most of the outage was spent waiting for clients to try another node");
         assertThat(run.cause().key()).isEqualTo("workload.timeout");
     }

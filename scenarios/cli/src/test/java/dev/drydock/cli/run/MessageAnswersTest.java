@@ -126,7 +126,7 @@ class MessageAnswersTest {
     @ParameterizedTest
     @Tag("simulation")
     @CsvSource({
-        "one-slow-consumer,  sojourn,    prefetch,       '`250`. With `prefetch: 250`, slow messages spent most of their time waiting because one consumer held', 2, 0",
+        "one-slow-consumer,  sojourn,    prefetch,       '`prefetch: 250`. With `prefetch: 250`, slow messages spent most of their time waiting because one consumer held', 2, 0",
         "poison-message,     unfinished, poison,         `maxAttempts` is not set, 2, 3",
         "autoscaling-by-lag, sojourn,    busy-consumers, partitions: 3, 0, 1"
     })

@@ -44,7 +44,7 @@ class ModelLimitsTest {
 
         assertThat(limits(Done.drydock("run", scenario, "--out", out))).hasSize(3);
         assertThat(Files.readString(out.resolve("report.html")))
-                .contains("Caveat (jobs): The simulated broker adds no latency", "Kubernetes 1.34, RabbitMQ 4.2.5");
+                .contains("Caveat (jobs): The simulated broker adds no latency", "Kubernetes 1.34 and RabbitMQ 4.2.5");
         assertThat(limits(Done.inTerminal(80, 24, "run", scenario, "--out", out, "--no-report")))
                 .satisfiesExactly(first -> assertThat(first).contains("The model treats all of `work`"));
     }
@@ -55,7 +55,7 @@ class ModelLimitsTest {
         Path scenario = Files.writeString(
                 folder.resolve("three.yaml"), SCENARIO.replace("rabbitmq: {}", "rabbitmq: { version: 4.3 }"));
         Path out = folder.resolve("run");
-        String versions = "Modelled on Kubernetes 1.34, RabbitMQ 4.3.";
+        String versions = "Modelled on Kubernetes 1.34 and RabbitMQ 4.3.";
 
         assertThat(Done.drydock("run", scenario, "--out", out).out()).contains(versions);
         assertThat(Files.readString(out.resolve("report.html"))).contains(versions);

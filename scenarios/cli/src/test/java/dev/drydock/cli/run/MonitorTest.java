@@ -146,7 +146,7 @@ class MonitorTest {
         assertThat(series("drydock_track")).isEmpty();
         assertThat(Files.readString(file(MonitorFiles.DASHBOARD))).contains("Throttled periods", "Cores in use");
         assertThat(done.out().replaceAll(" +", " "))
-                .contains("hog 0.250 100 % 7.50 s", "Containers used 20 % of all cores.")
+                .contains("hog 0.250 100 % 7.50 s", "Containers used 20 % of all CPU capacity.")
                 .doesNotContain("waited for a core");
     }
 

@@ -184,7 +184,7 @@ class ShortStoryTest {
         ShortStory story = ShortStory.of(run.run()).orElseThrow();
         Path saved = Path.of(run.json().path("record").asString());
         Path file = saved.resolve("failure.txt");
-        assertThat(story.summary()).matches("Trial 1 .*comes down to \\d\\d steps with [23] nodes\\.");
+        assertThat(story.summary()).matches("Trial 1 .*can be reduced to \\d\\d steps with [23] nodes\\.");
         assertThat(file).hasContent(story.script());
         assertThat(run.json().at("/story/command").asString())
                 .isEqualTo("drydock play " + file + " --plugin " + plugin);
@@ -198,7 +198,7 @@ class ShortStoryTest {
         assertThat(run.page()).contains(story.summary(), story.steps().getLast().command());
         assertThat(Done.drydock("report", saved).out()).contains(story.summary(), "Play the counterexample:");
         assertIsRegressionTest(story, plugin);
-        assertThat(story.claim()).isEqualTo("Leave out any one step, and it passes.");
+        assertThat(story.claim()).isEqualTo("Every step is needed: leave one out, and the script passes.");
         List<String> lines = story.script().lines().toList();
         int first = lines.indexOf("$ " + story.steps().getFirst().command());
         for (int place = first; place < first + story.steps().size(); place++) {
@@ -289,7 +289,7 @@ class ShortStoryTest {
         Answered run = Answered.by(folder, "run", SLOW_DISKS, "--plugin", PlugIns.folder(folder, OnlyInTrials.class));
 
         assertThat(run.text())
-                .contains("There is no counterexample, because the steps of trial 1 break no invariant in a script")
+                .contains("No counterexample is shown because the steps of trial 1 break no invariant in a script")
                 .doesNotContain("Leave out");
         assertThat(run.json().at("/story/minimal").booleanValue()).isFalse();
         assertThat(run.json().path("story").has("command")).isFalse();

@@ -103,7 +103,7 @@ class StoryLimitsTest {
         assertThat(done.status()).isEqualTo(1);
         assertThat(done.err()).containsSubsequence("The check linearizable failed", "results are saved in", "Reducing");
         assertThat(story().orElseThrow().summary())
-                .contains("reached its time limit", "--story-time 4ms in place of 1ms");
+                .contains("the search timed out", "--story-time 4ms in place of 1ms");
         assertThat(folder.resolve("out").resolve(RunFolder.STORED_TRIALS)).exists();
     }
 
@@ -160,7 +160,7 @@ class StoryLimitsTest {
         assertThat(watch.run(untilStopped(ShortStory.none("no law breaks")))
                         .orElseThrow()
                         .summary())
-                .startsWith("There is no counterexample, because the search for it was interrupted.");
+                .startsWith("No counterexample is shown because the search was interrupted.");
     }
 
     private static ShortStories.Search untilStopped(ShortStory story) {

@@ -55,8 +55,7 @@ class ProgramStoryTest {
 
     @Test
     void inRealTimeThereIsNone() throws IOException {
-        assertThat(story("real").summary())
-                .startsWith("There is no counterexample, because the nodes ran in real time");
+        assertThat(story("real").summary()).startsWith("No counterexample is shown because the nodes ran in real time");
     }
 
     @Test

@@ -101,12 +101,11 @@ final class TrialStory {
             boolean same = laws.contains(law);
             law = same ? law : laws.getFirst();
             String subject = RunOutcome.capital(name)
-                    + (isOfProgress()
-                            ? " leaves the group stuck. That"
-                            : same ? "" : " first breaks " + law + ". That");
-            reduce(own, subject + " comes down to %s.");
+                    + (isOfProgress() ? " leaves the group stuck. It" : same ? "" : " first violates " + law + ". It");
+            reduce(own, subject + " can be reduced to %s.");
             early.filter(groups -> !isShort() && lawsBrokenIn(rehearsal(groups)).contains(law) && !stop.getAsBoolean())
-                    .ifPresent(groups -> reduce(groups, subject + " comes down to %s, if they take snapshots early."));
+                    .ifPresent(
+                            groups -> reduce(groups, subject + " can be reduced to %s, if they take snapshots early."));
         }
         String reason = laws.isEmpty()
                 ? whyNotRepeated()

@@ -96,7 +96,7 @@ public enum Limit {
     @ShownIf("failing handlers make dead letters in a quorum queue with `requeue`")
     NACK_NOT_COUNTED(
             QUEUES,
-            "Here, every failure counts towards `delivery-limit`. With `version: 4.3` and `nack: true` (as in Spring), the message is redelivered forever.",
+            "Here, every failure counts towards `delivery-limit`. With `version: 4.3` and `nack: true` (as in Spring), the message would be redelivered forever.",
             RabbitMqConditions::reachesDeliveryLimit),
 
     @ShownIf("before `version: 4.3`, consumers return poison to a quorum queue that has no `delivery-limit`")

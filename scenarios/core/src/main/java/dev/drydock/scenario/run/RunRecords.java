@@ -70,7 +70,9 @@ final class RunRecords {
                 setup().sweeping(variants),
                 null,
                 run.isInterrupted() ? List.of() : MeasuredLoad.checks(asked));
-        return Limits.added(record, loaded.variants(), asked.protocols());
+        // Limits call the variants what the figures call them.
+        return Limits.added(
+                RunFigures.added(record, scenario.figures(), asked.protocols()), loaded.variants(), asked.protocols());
     }
 
     private RunSetup setup() {

@@ -326,10 +326,8 @@ public final class ScenarioRun {
 
     /** Like the other method, for a host that describes its machine itself. */
     public RunRecord record(Run run, Machine machine) {
-        RunRecord record = new RunRecords(this).of(run, machine);
         return ProvidedSections.added(
-                RunFigures.added(record, loaded.scenario().figures(), protocols),
-                protocols.sections().values());
+                new RunRecords(this).of(run, machine), protocols.sections().values());
     }
 
     /** Returns the scenario, its variants, and the warnings about it. */

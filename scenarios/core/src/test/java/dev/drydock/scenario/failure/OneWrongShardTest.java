@@ -130,7 +130,7 @@ class OneWrongShardTest {
                         .orElseThrow()
                         .summary())
                 .startsWith("Shard 4 of trial 1")
-                .contains("comes down to");
+                .contains("can be reduced to");
     }
 
     @Test

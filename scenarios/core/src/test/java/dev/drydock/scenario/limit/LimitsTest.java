@@ -182,7 +182,7 @@ class LimitsTest {
 
         assertThat(LimitNotes.systems(run(sweep)))
                 .contains(
-                        "Consul 1.7.3, HAProxy 2.6.12, Kafka 4.1.1, RabbitMQ 4.2.5, ZooKeeper 3.8.0, etcd 3.4.23, grpc-go 1.81.1, nginx 1.22.1");
+                        "Consul 1.7.3, HAProxy 2.6.12, Kafka 4.1.1, RabbitMQ 4.2.5, ZooKeeper 3.8.0, etcd 3.4.23, grpc-go 1.81.1 and nginx 1.22.1");
         assertThat(run("duration: 1s\nnodes: { like: etcd, group: { protocol: raft } }")
                         .systems())
                 .containsOnlyKeys("etcd");

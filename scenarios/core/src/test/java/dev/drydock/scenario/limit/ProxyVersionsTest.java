@@ -33,7 +33,7 @@ class ProxyVersionsTest {
             policy: round-robin, maxconn: 5                                 | HAProxy 2.6.12
             policy: ring-hash, maxconn: 5, hashPreserveAffinity: maxconn    | HAProxy 3.4.0
             policy: envoy-least-request                                     | Envoy 1.36.4
-            policy: nginx-least-conn, health: { outliers: {} }              | Envoy 1.36.4, nginx 1.22.1
+            policy: nginx-least-conn, health: { outliers: {} }              | Envoy 1.36.4 and nginx 1.22.1
             policy: round-robin, maxconn: 0, health: {}                     |
             """)
     void modelled(String balancer, String systems) {

@@ -162,15 +162,15 @@ class OwnCausesTest {
     void variantsAreToldApartByTheirCause() throws IOException {
         assertThat(told(run("sweep={gate.locked: [0, 47, 40]}")))
                 .contains(
-                        "at `47`. With `locked: 47`, visitors failed because =the gate was locked.",
-                        "With `locked: 0`, no visitors failed this way, down from 4.70 %.");
+                        "at `locked: 47`. With `locked: 47`, visitors failed because =the gate was locked.",
+                        "With `locked: 0`, failures from this cause fell from 4.70 % to 0 %.");
     }
 
     @Test
     void aVariantThatOnlyTradesOneCauseForAnotherIsNoCure() throws IOException {
         assertThat(told(run("sweep={gate: {shut: {locked: 50}, open: {locked: 0, full: 48}}}")))
                 .contains("with `shut`. With `gate: shut`, visitors failed because")
-                .doesNotContain(", down from ");
+                .doesNotContain(" fell from ");
     }
 
     private static RunRecord faults(String sweep) {
@@ -200,8 +200,8 @@ class OwnCausesTest {
     void anotherFaultThatLosesRequestsInItsOwnWayIsNoCure() {
         assertThat(told(faults("frozen: [ { at: 5s, pause: s2 } ]")))
                 .contains("frozen server")
-                .doesNotContain(", down from ");
-        assertThat(told(faults("none: []"))).containsPattern("With `faults: none`, .*, down from ");
+                .doesNotContain(" fell from ");
+        assertThat(told(faults("none: []"))).containsPattern("With `faults: none`, .* fell from ");
     }
 
     @Test
@@ -227,8 +227,8 @@ class OwnCausesTest {
         RunRecord shorter = ScenarioRun.of(new ScenarioText("x.yaml", scenario.formatted("pause")))
                 .run();
 
-        assertThat(told(another)).doesNotContain(", down from ");
-        assertThat(told(shorter)).containsPattern("With `servers: other`, .*, down from ");
+        assertThat(told(another)).doesNotContain(" fell from ");
+        assertThat(told(shorter)).containsPattern("With `servers: other`, .* fell from ");
     }
 
     @Test
@@ -277,7 +277,7 @@ class OwnCausesTest {
                         new ScenarioText("x.yaml", scenario + "  queues.jobs.poison.at: [[3s, 4s], []]"))
                 .run();
 
-        assertThat(told(moved)).doesNotContain(", down from ");
+        assertThat(told(moved)).doesNotContain(" fell from ");
         assertThat(starred(moved)).doesNotContain("errors", "deadLetters");
         assertThat(starred(cured)).contains("errors", "deadLetters");
     }
@@ -291,8 +291,8 @@ class OwnCausesTest {
 
     @Test
     void aSmallDifferenceOrOneOfFewEventsIsNoCure() throws IOException {
-        assertThat(told(run("sweep={gate.locked: [40, 30]}"))).doesNotContain(", down from ");
-        assertThat(told(run("sweep={gate.locked: [3, 0]}\nmeasure.trials=1"))).doesNotContain(", down from ");
+        assertThat(told(run("sweep={gate.locked: [40, 30]}"))).doesNotContain(" fell from ");
+        assertThat(told(run("sweep={gate.locked: [3, 0]}\nmeasure.trials=1"))).doesNotContain(" fell from ");
     }
 
     @Test
@@ -306,8 +306,8 @@ class OwnCausesTest {
                 sweep={services.api.servers.count: [3, 30]}
                 measure.confidence=""";
 
-        assertThat(told(run(crowded + "80%"))).containsPattern("With `count: 30`, .*, down from ");
-        assertThat(told(run(crowded + "99.9%"))).contains("because").doesNotContain(", down from ");
+        assertThat(told(run(crowded + "80%"))).containsPattern("With `count: 30`, .* fell from ");
+        assertThat(told(run(crowded + "99.9%"))).contains("because").doesNotContain(" fell from ");
     }
 
     @Test

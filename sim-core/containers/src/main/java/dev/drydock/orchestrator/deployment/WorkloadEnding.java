@@ -162,7 +162,7 @@ record WorkloadEnding(
         boolean hangs = hangs();
         if (isReturning()
                 || (!hangs && !keptAway && (!isBlocked() || containers.stream().anyMatch(this::isInTransit)))) {
-            return Ending.noted(name(), State.RECOVERING, "the trial ends while " + name() + " has " + share);
+            return Ending.noted(name(), State.RECOVERING, name() + " is still recovering at the end, with " + share);
         }
         boolean down = counts.serving() == 0;
         boolean ofUpdate =

@@ -26,7 +26,7 @@ public record CauseText(Places places) {
             case Cause.StaleRead stale when stale.initial() || places.foundNoKey(stale.observer()) -> "Missed write";
             case Cause.StaleRead stale -> staleTitle(stale.observer());
             case Cause.ReplacedEitherWay stale -> staleTitle(stale.observer());
-            case Cause.ValueCameBack back -> "Value came back";
+            case Cause.ValueCameBack back -> "Overwritten value reappeared";
             case Cause.OrderDisagreement disagreement -> "Two orders";
             case Cause.LostUpdate lost -> "Lost update";
             case Cause.AbortedRead aborted -> "Aborted read";

@@ -82,7 +82,7 @@ class CauseTextTest {
                         read(2, 3, 4, "1"),
                         read(2, 5, 6, "2"),
                         read(2, 7, 8, "1")))
-                .startsWith("Value came back: process 2 read 1, then read 2, then read 1 again, but only"
+                .startsWith("Overwritten value reappeared: process 2 read 1, then read 2, then read 1 again, but only"
                         + " write 1 (process 0) can explain both the first and the last.");
     }
 

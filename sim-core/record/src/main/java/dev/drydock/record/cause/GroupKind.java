@@ -13,7 +13,7 @@ public enum GroupKind implements CauseKind {
     NO_CONNECTED_MAJORITY(
             "no-connected-majority",
             "operations without a connected majority|no connected majority",
-            "a partition prevented a quorum|in a partition without a majority",
+            "a partition caused a loss of quorum|in a partition without a majority",
             "faults"),
     NO_QUORUM(
             "no-quorum",
@@ -187,7 +187,7 @@ public enum GroupKind implements CauseKind {
     SLOW_DISK(
             "slow-disk",
             "operations at slowed disks|slowed disks",
-            "a fault slowed the disk|waiting because a fault slowed the disk",
+            "a fault slowed the disk|waiting because a fault slowed disk writes",
             "faults: slowDisk"),
     SLOW_NETWORK(
             "slow-network",
@@ -324,7 +324,7 @@ public enum GroupKind implements CauseKind {
     IN_SHARD(", mostly in {shards:shard}", ""),
     ON_DEPOSED(" on {nodes:node}, which deposed it as leader", ""),
     BY_FACTOR(" by a factor of {factor}", ""),
-    BLOCKING(" while `nodes.disk.blocking` was on", "");
+    BLOCKING(", and `nodes.disk.blocking` stalled the node", "");
 
     private final Row row;
 

@@ -79,7 +79,7 @@ public enum MessageKind implements CauseKind {
     HELD("the consumers were held by calls to {callee}", ""),
     STUCK("handlers were stuck in calls to {callees:service}", "calls"),
     SATURATED("the consumers were {share} busy, at {time} a {message}", ""),
-    BEHIND("the consumers were {share} busy on average", ""),
+    BEHIND("consumers were busy {share} of the time", ""),
     PRELOADED("the consumers began with a backlog of {count}, at {time} each", ""),
     MOSTLY_CALLS(", mostly in calls to {callees:service}", "calls"),
     UNCONSUMED("the queue has no consumers", "consumers"),
@@ -97,15 +97,15 @@ public enum MessageKind implements CauseKind {
     PARKED("; parked in `{queue}`", ""),
 
     // Details of Kafka.
-    ONE_EACH(", and more consumers would need more partitions", ""),
+    ONE_EACH("; adding consumers requires more partitions", ""),
     REFUSED_SETTING("the broker lets no consumer join: its {bound} is {limit}", "{key}: {time}"),
     LONG_BACK_OFF(
-            "processing plus back-off exceeded the {interval} `maxPollInterval`, so retries started over",
+            "processing plus back-off exceeded the {interval} `maxPollInterval`, which reset the retries",
             "backOff: {time}"),
     LONG_BATCH("a batch of {messages} took longer than the {interval} `maxPollInterval`", "maxPollRecords"),
     LONG_HANDLER("polls took too long, so consumers kept rejoining", "maxPollInterval: {interval}"),
     POLLS_HELD("polls exceeded `maxPollInterval`, waiting for {callee}", ""),
-    UNEVEN("one consumer had {most} of {all} partitions", "assignor: {name}"),
+    UNEVEN("one consumer was assigned {most} of {all} partitions", "assignor: {name}"),
     NO_PARTITION("{idle} of {all} consumers had no partition", ""),
     BLOCKS("a poison message blocked its partition forever", "maxAttempts: not set"),
     RETRIES_BLOCK(", and retries blocked the partition", ""),

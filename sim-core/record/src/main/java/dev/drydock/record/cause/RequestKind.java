@@ -105,13 +105,13 @@ public enum RequestKind implements CauseKind {
     WORK(
             "{service}-work",
             "work at {service}|during work at {service}",
-            "in `{service}` itself",
+            "executing in `{service}`",
             "work",
             CauseTrait.WORK),
     SLOWEST_LEG(
             "{service}-slowest-leg",
             "slowest leg of {service}|on the slowest leg of {service}",
-            "waiting on `{service}` for the slowest of {answers:response}",
+            "waiting for the slowest of {answers:response} from `{service}`",
             "fanOut"),
     QUEUE("{service}-queue", "queue of {service}|in the queue of {service}", "in the queue for `{service}`", ""),
     SHARING(
@@ -195,13 +195,13 @@ public enum RequestKind implements CauseKind {
     THROTTLED(
             "{service}-throttled",
             "CPU throttling of {service}|at throttled replicas of {service}",
-            "under CPU throttling: {why}",
+            "under CPU throttling; {why}",
             "",
             CauseTrait.LACK_OF_CPU),
     CORES_SHARED(
             "{service}-cores-shared",
             "wait for a core at {service}|for lack of cores at {service}",
-            "waiting for a core: {why}",
+            "waiting for CPU; {why}",
             "",
             CauseTrait.LACK_OF_CPU),
     FROZEN(
@@ -222,17 +222,17 @@ public enum RequestKind implements CauseKind {
     WARMING(
             "{service}-warming",
             "warming servers of {service}|at warming servers of {service}",
-            "on {servers:server} in `{service}` during warm-up",
+            "in `{service}`, on {servers:newly started server}",
             "servers.warmup"),
     UNSTEADY(
             "{service}-unsteady",
             "unsteady servers of {service}|at unsteady servers of {service}",
-            "on {servers:server} in `{service}` whose speed fluctuated",
+            "in `{service}`, on {servers:server} whose speed fluctuated",
             "balancer.policy"),
     SLOWER(
             "{service}-slower",
             "slower servers of {service}|at slower servers of {service}",
-            "on {servers:slower server} in `{service}`",
+            "in `{service}`, on {servers:slower server}",
             "balancer.policy"),
 
     // What only live runs record, where they cannot see more.
@@ -264,19 +264,19 @@ public enum RequestKind implements CauseKind {
     WHILE_FAULTY("{cause}-{faulty}", "{cause} with {faulty} servers", "{cause} while there were {faulty} servers", ""),
 
     // Why requests wait.
-    BUSY(", which was {utilisation} busy", "{count key}"),
+    BUSY(", whose servers were {utilisation} busy", "{count key}"),
     HANDSHAKES(", where handshakes were more work than the requests", "connections.connectCost"),
     TOO_SMALL(", which cannot keep up with the traffic", "{count key}"),
     UNEXPLAINED(", whose servers were {utilisation} busy on average", ""),
     BUSIEST(", whose busiest server was {share} busy", "{key}"),
     KEPT_OUT(", while {server:server}, up since {time}, was still kept out by `{key}`", "{key}"),
     MOSTLY_IDLE(", although it was only {share} busy", "{limit}"),
-    UNEVEN(", where one server was {most} busy, versus an average of {mean}", "{key}"),
-    BESIDE_IDLE(", often despite idle servers", "{key}"),
+    UNEVEN("; one server was {most} busy, versus an average of {mean}", "{key}"),
+    BESIDE_IDLE(", often while servers sat idle", "{key}"),
     UNUSED(", while {unused} of its {all} servers got no request", "balancer.policy"),
     SUBSETS(", where subsets reach only {reached} of {all} servers", "size"),
     UNCONNECTED(", while {servers:working server} had no clients", "connections.maxAge"),
-    NOT_LOOKED_UP(", with {servers:server} still unknown to clients", "{key}"),
+    NOT_LOOKED_UP("; clients had not discovered {servers:server}", "{key}"),
     ABANDONED(", while {servers:server} stayed IDLE after a lost connection", "balancer.policy"),
     RESET(" after `kubectl apply` reset the replicas from {from} to {to}", "spec.replicas"),
     RETRIED(", which was clogged with retries", "caller.retries"),
@@ -286,8 +286,8 @@ public enum RequestKind implements CauseKind {
     HOLDING_ANY(", whose threads were waiting for their calls", "holdsCore", CauseTrait.NEEDS_REPLICAS),
     HELD_BY(", whose threads were waiting for {callee}", ""),
     HELD_IN_GROUP(", whose threads were in the group, {cause:alt}", "holdsCore", CauseTrait.NEEDS_REPLICAS),
-    THE_GROUP("the group: {cause}", "", CauseTrait.CALLEE_FAULT),
-    BEHIND(", behind {calls}", ""),
+    THE_GROUP("the group when {cause}", "", CauseTrait.CALLEE_FAULT),
+    BEHIND(", which was held up by {calls}", ""),
     CALLS_TO("calls to {callee}", ""),
     OVERLOAD("requests to `{service}`, which is overloaded", "{count key}"),
     CALLEE_LACKS_CPU(", which waited for `{callee}`: {why}", "{key} of {callee}"),
@@ -299,7 +299,7 @@ public enum RequestKind implements CauseKind {
     ONLY_SERVER(", and there is no other server", "servers.count"),
     KEPT_BY_POLICY(", which the policy kept choosing", "balancer.policy"),
     UNTIL_PING(", until a ping timed out", "connections.keepalive.timeout"),
-    NO_PINGS(", unnoticed by TCP for 16 min", "connections.keepalive: not set"),
+    NO_PINGS(", which TCP takes 16 min to detect", "connections.keepalive: not set"),
     NO_PING_FAILED(", while no ping had failed", "balancer.health"),
     NO_KEEPALIVE(", unnoticed without `connections.keepalive`", "balancer.health: not set"),
     PANIC(", as health was ignored in panic mode", "health.panic.threshold"),
@@ -311,7 +311,7 @@ public enum RequestKind implements CauseKind {
     BETWEEN_EJECTIONS(", before or between ejections", "health.outliers"),
     NEVER_EJECTED(", without causing an ejection", "health.outliers"),
     LISTED(", which stayed listed {until}", ""),
-    RENEWED(", which stayed listed while new {registry} leaders kept renewing its `{key}`", ""),
+    RENEWED(", which stayed listed; every {registry} election reset its `{key}`", ""),
     OVERDUE(", which stayed listed while {registry} was leaderless or unreachable", "balancer.health"),
 
     // Why no server was chosen.

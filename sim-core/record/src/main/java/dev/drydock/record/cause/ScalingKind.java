@@ -109,7 +109,7 @@ public enum ScalingKind implements CauseKind {
     LOW_CPU(
             "held-by-low-cpu",
             "evaluations held back by low CPU use",
-            "the autoscaler watched {metric}, which stayed at {use}: {why}",
+            "the autoscaler saw {metric} stay at {use}; {why}",
             "",
             CauseTrait.SHORTAGE),
     NO_REQUEST(

@@ -25,9 +25,11 @@ public record Reduction(Failure failure, boolean minimal, boolean nearOtherLaws,
             return "It needs no fault: ask a new group for a write, and then for a read.";
         }
         return (timed
-                        ? "The clocks keep the readings that they had. Leave out any other step"
-                        : "Leave out any one step")
-                + (nearOtherLaws ? ", and it passes or breaks another invariant first." : ", and it passes.")
-                + (timed ? " A clock that errs beyond the protocol's bound can break a correct lease too." : "");
+                        ? "Apart from the clock changes, every step is needed: leave one out"
+                        : "Every step is needed: leave one out")
+                + (nearOtherLaws
+                        ? ", and the script passes or breaks another invariant first."
+                        : ", and the script passes.")
+                + (timed ? " Clock drift beyond the protocol's bound can break even a correct lease." : "");
     }
 }

@@ -83,7 +83,7 @@ class ReducerTest {
                 .contains("write n1 a")
                 .noneMatch(command -> command.matches("slow-disks|sync .*|.*#.*"))
                 .hasSizeLessThanOrEqualTo(6);
-        assertThat(reduction.claim()).isEqualTo("Leave out any one step, and it passes.");
+        assertThat(reduction.claim()).isEqualTo("Every step is needed: leave one out, and the script passes.");
         assertThat(reduce(found, Mistake.READS_ANYWHERE, Reducer.BUDGET)).isEqualTo(reduction);
     }
 

@@ -9,7 +9,7 @@ import java.util.List;
  * @param tier the one that is too slow
  * @param piling where the requests pile up: the tier, or a caller that waits for it with all its cores or connections
  * @param share of the load that is beyond the capacity; 0 if the two are equal
- * @param arithmetic a clause such as {@code db has a load of 204/s (120/s from shop, 84/s from reports) and a capacity of 200/s}
+ * @param arithmetic a clause such as {@code db receives 204/s (120/s from shop, 84/s from reports) but can handle only 200/s}
  * @param senders the services whose requests reach the tier, also through others
  */
 public record Excess(

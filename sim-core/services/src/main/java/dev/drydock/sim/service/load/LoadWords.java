@@ -27,19 +27,20 @@ final class LoadWords {
         double all = flows.stream().mapToDouble(Flow::perSecond).sum();
         String offered = rate(all);
         String served = rate(capacity.perSecond());
-        String gets =
-                "`" + tier + (arrives ? "` has a load of " : "` has an offered load of ") + offered + sources(bySource);
+        String gets = "`" + tier + (arrives ? "` receives " : "` is offered ") + offered + sources(bySource);
         String limit = capacity.limit();
         if (arrives && !capacity.parts().isEmpty()) {
             Capacity.Part weakest = capacity.parts().getFirst();
             offered = rate(all * weakest.share());
             served = rate(weakest.perSecond());
-            gets += "; " + weakest.server() + " has " + percent(weakest.share()) + " of it (" + offered + ")";
+            gets += "; " + weakest.server() + " gets " + percent(weakest.share()) + " of that (" + offered + ")";
             limit = "";
         }
-        return gets + " and a capacity of " + (capacity.exact() ? "" : "at most ") + served
+        boolean even = offered.equals(served);
+        return gets + (even ? " and" : " but") + " can handle " + (capacity.exact() ? even ? "" : "only " : "at most ")
+                + served
                 + (limit.isEmpty() ? "" : " (" + limit + ")")
-                + (offered.equals(served) ? ", with nothing to spare" : "");
+                + (even ? ", with nothing to spare" : "");
     }
 
     private static String sources(Map<String, Double> bySource) {
