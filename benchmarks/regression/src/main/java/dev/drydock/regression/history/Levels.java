@@ -35,6 +35,9 @@ final class Levels {
     private final Map<List<String>, Timed> times = new LinkedHashMap<>();
     private final List<Counted> counts = new ArrayList<>();
 
+    /** The count from which the level of each build was scaled. */
+    private final Map<String, Double> measured = new HashMap<>();
+
     /**
      * A result on a scale.
      *
@@ -43,8 +46,8 @@ final class Levels {
      * @param firm the baseline for their searched values
      */
     record Level(String reference, Point point, double searched, double drawn, double firm, boolean doubtful) {
-        private static Level of(String reference, Point point, double level) {
-            return new Level(reference, point, point.value(), level, level, false);
+        private static Level of(String reference, Point point) {
+            return new Level(reference, point, point.value(), point.value(), point.value(), false);
         }
     }
 
@@ -63,7 +66,7 @@ final class Levels {
     }
 
     private void place(String oldBuild, String newBuild, Timed result, double margin) {
-        Level old = levels.computeIfAbsent(oldBuild, build -> Level.of(build, new Point(build, "", 1), 1));
+        Level old = levels.computeIfAbsent(oldBuild, build -> Level.of(build, new Point(build, "", 1)));
         List<Level> scale = scales.getOrDefault(old.reference, List.of(old));
         old = old.doubtful ? settle(old, scale, margin) : old;
         levels.put(oldBuild, old);
@@ -124,26 +127,9 @@ final class Levels {
     }
 
     /**
-     * Places the counts. A chain measures each build twice. If the two differ only by noise, the first is used, because the
-     * noise would otherwise pass for a change of environment, and add up.
+     * Returns the largest share that is noise. Noise shows both within results and between them, unlike a real change. Only
+     * falls count within results, so that regressions are no evidence of noise.
      */
-    private void placeCounts() {
-        double noise = noiseOfChain();
-        for (int i = 0; i < counts.size(); i++) {
-            Counted result = counts.get(i);
-            double before = isLink(i) && disagreement(i) < noise
-                    ? counts.get(i - 1).count.after()
-                    : result.count.before();
-            placeCount(
-                    result.oldBuild,
-                    result.newBuild,
-                    result.at,
-                    new Count(before, result.count.after()),
-                    result.tolerance);
-        }
-    }
-
-    /** Returns the largest share that is noise. Noise shows both within results and between them, unlike a real change. */
     private double noiseOfChain() {
         int[] links = IntStream.range(0, counts.size()).filter(this::isLink).toArray();
         if (links.length < Steps.SHORTEST) {
@@ -151,11 +137,13 @@ final class Levels {
         }
         Samples between =
                 Samples.of(Arrays.stream(links).mapToDouble(this::disagreement).toArray());
-        Samples within = Samples.of(Arrays.stream(links)
+        Samples falls = Samples.of(Arrays.stream(links)
                 .mapToObj(i -> counts.get(i).count)
-                .mapToDouble(count -> apart(count.before(), count.after()))
+                .mapToDouble(count -> apart(count.before(), Math.min(count.before(), count.after())))
                 .toArray());
-        return Math.min(MOST_NOISE, NOISE_QUARTILES * Math.min(between.quantile(0.75), within.quantile(0.75)));
+        // Only about half of the results fall, so their upper quartile understates the noise.
+        double within = NOISE_QUARTILES * falls.quantile(0.75);
+        return Math.min(MOST_NOISE, NOISE_QUARTILES * Math.min(between.quantile(0.75), within));
     }
 
     private boolean isLink(int i) {
@@ -170,22 +158,36 @@ final class Levels {
         return one == other ? 0 : Math.abs(one - other) / Math.max(Math.abs(one), Math.abs(other));
     }
 
-    /** Places a count. The first older build of a scale is a point too. */
-    private void placeCount(String oldBuild, String newBuild, String at, Count count, double tolerance) {
-        if (!levels.containsKey(oldBuild)) {
-            add(Level.of(oldBuild, new Point(oldBuild, "", count.before()), count.before()));
+    /**
+     * Places a count. The first older build of a scale is a point too. If two measurements of a build differ only by noise,
+     * the earlier is used, because the noise would otherwise pass for a change of environment, and add up.
+     */
+    private void placeCount(Counted result, double noise) {
+        Count count = result.count;
+        if (!levels.containsKey(result.oldBuild)) {
+            add(Level.of(result.oldBuild, new Point(result.oldBuild, "", count.before())), count.before());
         }
-        Level old = levels.get(oldBuild);
+        Level old = levels.get(result.oldBuild);
+        double earlier = measured.get(result.oldBuild);
+        boolean changed =
+                CountSteps.isStep(earlier, count.before(), result.tolerance) && apart(earlier, count.before()) >= noise;
+        double before = changed ? count.before() : earlier;
         double value = count.after();
-        if (CountSteps.isStep(old.drawn, count.before(), tolerance)) {
+        if (CountSteps.isStep(old.drawn, before, result.tolerance)) {
             // The environment changed the older build's count, so only the ratio is comparable, or near 0 the
             // difference.
-            value = CountSteps.isStep(0, Math.min(old.drawn, count.before()), tolerance)
-                    ? old.drawn * count.after() / count.before()
-                    : Math.max(0, old.drawn + count.after() - count.before());
+            value = CountSteps.isStep(0, Math.min(old.drawn, before), result.tolerance)
+                    ? old.drawn * count.after() / before
+                    : Math.max(0, old.drawn + count.after() - before);
         }
-        double level = CountSteps.isStep(old.drawn, value, tolerance) ? value : old.drawn;
-        add(Level.of(old.reference, new Point(newBuild, at, value), level));
+        add(Level.of(old.reference, new Point(result.newBuild, result.at, value)), count.after());
+    }
+
+    private void add(Level level, double count) {
+        add(level);
+        if (level.equals(levels.get(level.point.build()))) {
+            measured.put(level.point.build(), count);
+        }
     }
 
     /** Adds a point. Its build stays on its first scale, and a doubtful level replaces no other. */
@@ -198,7 +200,8 @@ final class Levels {
     /** Returns each scale, by the build at which it starts. Call it once, after the last result. */
     Map<String, List<Level>> byReference(double margin) {
         times.forEach((builds, result) -> place(builds.getFirst(), builds.getLast(), result, margin));
-        placeCounts();
+        double noise = noiseOfChain();
+        counts.forEach(result -> placeCount(result, noise));
         return scales;
     }
 }

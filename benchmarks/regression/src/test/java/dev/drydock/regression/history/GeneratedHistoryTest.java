@@ -115,17 +115,49 @@ class GeneratedHistoryTest {
         for (int build = 1; build <= 80; build++) {
             int old = seed % 2 == 0 ? build - 1 : 0;
             double unit = build < newJdk ? 1000 : 700;
-            lines.add(String.format(
-                    Locale.ROOT,
-                    "{\"benchmark\":\"A.a\",\"verdict\":\"faster\",\"old\":\"%d\",\"new\":\"%d\","
-                            + "\"bytes\":{\"old\":%f,\"new\":%f}}",
-                    old,
-                    build,
-                    unit * (old < 10 ? 1 : 2) * random.nextDouble(0.99, 1.01),
-                    unit * (build < 10 ? 1 : 2) * random.nextDouble(0.99, 1.01)));
+            for (int left = seed % 4 < 2 ? 1 : 2; left > 0; left--) {
+                addBytes(
+                        old,
+                        build,
+                        unit * (old < 10 ? 1 : 2) * random.nextDouble(0.99, 1.01),
+                        unit * (build < 10 ? 1 : 2) * random.nextDouble(0.99, 1.01));
+            }
         }
 
-        assertThat(curve().steps()).extracting(Step::at).containsExactly(10);
+        Curve curve = curve();
+        assertThat(curve.steps()).extracting(step -> curve.since(step).build()).containsExactly("10");
+    }
+
+    /** Exact bytes rise often, some by less than their tolerance, and the JDK changes once or all the time. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void theJdksOfAHistoryDoNotChangeItsSteps(int seed) throws IOException {
+        random = new Random(seed);
+        double share = random.nextDouble();
+        for (int build = 1; build <= 24; build++) {
+            double rise = random.nextBoolean() ? random.nextDouble(0.004) : random.nextDouble(0.1);
+            truth.add(truth.getLast() * (random.nextDouble() < share ? 1 + rise : 1));
+            double unit = build > 1 && (seed % 4 < 2 || random.nextBoolean()) ? 90_000 : 100_000;
+            int old = seed % 2 == 0 ? build - 1 : 0;
+            addBytes(old, build, unit * truth.get(old), unit * truth.get(build));
+
+            double[] bytes = truth.stream().mapToDouble(each -> 100_000 * each).toArray();
+            assertThat(curve().steps().stream().map(Step::at).toList())
+                    .as(() -> String.join("\n", lines))
+                    .isEqualTo(
+                            CountSteps.of(bytes, 0.005).stream().map(Step::at).toList());
+        }
+    }
+
+    private void addBytes(int old, int build, double before, double after) {
+        lines.add(String.format(
+                Locale.ROOT,
+                "{\"benchmark\":\"A.a\",\"verdict\":\"faster\",\"old\":\"%d\",\"new\":\"%d\","
+                        + "\"bytes\":{\"old\":%f,\"new\":%f}}",
+                old,
+                build,
+                before,
+                after));
     }
 
     @Test
