@@ -1,6 +1,7 @@
 package dev.drydock.regression.build;
 
 import dev.drydock.protocol.EnvironmentException;
+import dev.drydock.regression.history.ResultFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,10 +70,15 @@ record Checkout(Path top, Git git) {
 
     /** Returns true if sources differ from the last commit. */
     boolean hasChanges() {
-        List<String> tracked = git.need(
-                        "status", "--porcelain", "--untracked-files=no", "--ignore-submodules=untracked")
-                .lines();
-        return !tracked.isEmpty() || untracked(top).anyMatch(SOURCE.asMatchPredicate());
+        Git.Answer tracked = git.need(
+                "status", "--porcelain", "-z", "--no-renames", "--untracked-files=no", "--ignore-submodules=untracked");
+        return !entries(tracked).map(entry -> entry.substring("XY ".length())).allMatch(this::isSavedResults)
+                || untracked(top).anyMatch(SOURCE.asMatchPredicate());
+    }
+
+    /** A history may be committed, but saving a result to it does not make another build. */
+    private boolean isSavedResults(String name) {
+        return !SOURCE.matcher(name).matches() && ResultFile.beginsWithResult(top.resolve(name));
     }
 
     /** Lists the new files of a checkout and of its submodules. */

@@ -240,6 +240,19 @@ public final class ResultFile {
         return new BufferedReader(new InputStreamReader(Gzip.open(path), StandardCharsets.UTF_8), BEGINNING);
     }
 
+    /** Returns true if a path is a readable file whose first line is a result. */
+    public static boolean beginsWithResult(Path path) {
+        if (!Files.isRegularFile(path)) {
+            return false;
+        }
+        try (InputStream in = Files.newInputStream(path)) {
+            String beginning = new String(in.readNBytes(BEGINNING), StandardCharsets.UTF_8);
+            return beginning.lines().findFirst().flatMap(Reading::parse).isPresent();
+        } catch (IOException unreadable) {
+            return false;
+        }
+    }
+
     /** Rejects a file that begins with something else; an empty file is allowed. */
     private static void requireResults(Path path) {
         String beginning;

@@ -112,6 +112,21 @@ class SavedBaselineTest {
     }
 
     @Test
+    void savingToACommittedFileDoesNotMakeAnotherBuild() throws Exception {
+        save(repository.builds().current().name(), 1, "Queue.add");
+        repository.commit("two");
+        String commit = repository.builds().current().name();
+
+        save(commit, 2, "Queue.add");
+        assertThat(repository.builds().current().name()).isEqualTo(commit);
+        repository.git("add", "--all");
+        assertThat(repository.builds().current().name()).isEqualTo(commit);
+
+        Repository.jar(repository.folder().resolve("bench.jar"), "edited");
+        assertThat(repository.builds().current().name()).endsWith("+changes");
+    }
+
+    @Test
     void aJarIsMeasuredAgainWhileItIsTheSame() throws Exception {
         Path jar = repository.folder().resolve("lib/new.jar");
         Repository.jar(jar, "one");
