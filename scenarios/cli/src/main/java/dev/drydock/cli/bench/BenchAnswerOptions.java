@@ -81,6 +81,10 @@ final class BenchAnswerOptions {
         return !withoutProfile;
     }
 
+    Optional<Path> save() {
+        return Optional.ofNullable(save);
+    }
+
     /** Returns the results file, after checking that it is writable. */
     Optional<ResultFile> file() {
         return save == null ? Optional.empty() : Optional.of(ResultFile.of(save));

@@ -6,6 +6,7 @@ import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Interruption;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.CommandLineText;
+import dev.drydock.record.files.FileTree;
 import dev.drydock.regression.Build;
 import dev.drydock.regression.build.BuildOptions;
 import dev.drydock.regression.build.Builds;
@@ -15,6 +16,7 @@ import dev.drydock.regression.turns.BenchmarkJava;
 import dev.drydock.regression.turns.JmhRun;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -225,6 +227,10 @@ public final class BenchCommand implements Callable<Integer> {
             throw new InputException((peers ? "--peers compares with other projects" : "--counts compares with a file")
                     + " and --against with a build: remove one of them");
         }
+        answers.save().ifPresent(file -> protect("--save", file.toString()));
+        Optional.ofNullable(against).ifPresent(words -> protect("--against", words));
+        Optional.ofNullable(counts).ifPresent(file -> protect("--counts", file.toString()));
+        Optional.ofNullable(jar).ifPresent(file -> protect("--jar", file.toString()));
         if (against != null) {
             return;
         }
@@ -235,6 +241,26 @@ public final class BenchCommand implements Callable<Integer> {
         if (!needless.isEmpty()) {
             throw new InputException(needless.getFirst()
                     + " only applies to comparisons: name the older build with --against," + " or remove it");
+        }
+    }
+
+    /** Refuses to let JMH write to the file of an option. */
+    private void protect(String option, String file) {
+        for (String flag : List.of("o", "rff")) {
+            if (flags.value(flag).filter(output -> isSame(output, file)).isPresent()) {
+                throw new InputException(
+                        "-" + flag + " would overwrite the file of " + option + ": choose another name for -" + flag);
+            }
+        }
+    }
+
+    private static boolean isSame(String one, String other) {
+        try {
+            return FileTree.isSame(
+                    Path.of(one).toAbsolutePath().normalize(),
+                    Path.of(other).toAbsolutePath().normalize());
+        } catch (InvalidPathException noFile) {
+            return false;
         }
     }
 
