@@ -170,10 +170,11 @@ public final class ExactCounts {
         return changed.keySet().stream().anyMatch(name -> !name.equals(AllocatedBytes.NAME));
     }
 
-    /** Names the counts that were exact in the older build, but could not be compared. */
+    /** Names the counts besides the bytes that were exact in the older build, but could not be compared. */
     List<String> remarks() {
         return sides.get(0).keySet().stream()
-                .filter(name -> sides.get(0).get(name).isExact())
+                .filter(name -> !name.equals(AllocatedBytes.NAME)
+                        && sides.get(0).get(name).isExact())
                 .filter(name -> !all().containsKey(name) && !changed().containsKey(name))
                 .map(name -> name + ": not checked, because the new build has no exact count")
                 .toList();

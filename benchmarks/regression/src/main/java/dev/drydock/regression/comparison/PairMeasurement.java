@@ -265,6 +265,9 @@ final class PairMeasurement implements Measurement {
 
     private List<String> remarks(boolean unconfirmed) {
         List<String> remarks = new ArrayList<>(counts.remarks());
+        if (times.counted() > 0 && !counts.all().containsKey(AllocatedBytes.NAME)) {
+            remarks.add("bytes: not checked, because they could not be counted in both builds");
+        }
         if (hasUnclearBytes()) {
             remarks.add("bytes: unclear, the new build seems to allocate more, but more pairs must confirm that");
         }

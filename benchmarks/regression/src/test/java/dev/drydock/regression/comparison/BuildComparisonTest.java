@@ -110,9 +110,13 @@ class BuildComparisonTest {
     void bytesThatEitherBuildLacksAreMissed() {
         race.with("a", pair(1, 8, Double.NaN, 5, 5))
                 .with("b", pair(1, Double.NaN, 8, 5, 5))
-                .with("c", pair(1, Double.NaN, Double.NaN, 5, 5));
+                .with("c", pair(1, Double.NaN, Double.NaN, 5, 5))
+                .with("d", pair(1, 8.01, Double.NaN, 5, 5), pair(1, 8, Double.NaN, 5, 5));
 
-        assertThat(run()).extracting(each -> ((Compared) each).lacksCounts()).containsOnly(true);
+        assertThat(run()).map(Compared.class::cast).allSatisfy(each -> {
+            assertThat(each.lacksCounts()).isTrue();
+            assertThat(each.reasons()).singleElement().asString().startsWith("bytes: not checked");
+        });
     }
 
     @Test
