@@ -1,5 +1,6 @@
 package dev.drydock.regression;
 
+import dev.drydock.turns.Measured;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
@@ -18,6 +19,7 @@ import java.util.function.ToDoubleFunction;
  * @param withFixtures whether the processor time includes that of fixtures, which are not part of the score
  * @param parts times besides the score by name: of the methods of a group, and of the tail of sampled times
  * @param pageFaults pages of memory that the process used for the first time in the whole turn; 0 if unknown
+ * @param threads number of threads in which JMH calls the benchmark
  */
 public record ProcessTurn(
         int side,
@@ -30,7 +32,8 @@ public record ProcessTurn(
         Map<String, Double> counts,
         boolean withFixtures,
         Map<String, Part> parts,
-        long pageFaults) {
+        long pageFaults,
+        int threads) {
     /** Name of the count of simulated events. */
     public static final String EVENTS = "events";
 
@@ -62,7 +65,12 @@ public record ProcessTurn(
         return wallNanos * (double) operations / 1e9;
     }
 
-    /** Creates a turn of a benchmark that has only its score, and no fixtures for each invocation. */
+    /** Returns the most bytes of an operation that may be JMH's. */
+    public double bytesOfJmh() {
+        return Measured.JMH_BYTES * threads / (double) operations;
+    }
+
+    /** Creates a turn of a benchmark that has one thread, only its score, and no fixtures for each invocation. */
     public ProcessTurn(
             int side,
             boolean warmup,
@@ -72,7 +80,7 @@ public record ProcessTurn(
             double queuedNanos,
             double bytes,
             Map<String, Double> counts) {
-        this(side, warmup, operations, cpuNanos, wallNanos, queuedNanos, bytes, counts, false, Map.of(), 0);
+        this(side, warmup, operations, cpuNanos, wallNanos, queuedNanos, bytes, counts, false, Map.of(), 0, 1);
     }
 
     /** Creates a turn without the time that its threads waited for a processor. */

@@ -22,6 +22,9 @@ public final class Measured {
     /** Pages of memory that the process used for the first time in the whole turn. */
     long pageFaults;
 
+    /** Threads in which JMH calls the benchmark. */
+    int threads = 1;
+
     List<Part> parts = List.of();
 
     /** A time besides the score. */

@@ -98,6 +98,7 @@ public final class TurnProfiler implements InternalProfiler {
                 bytes(benchmark) / operations,
                 OwnCounts.of(benchmark, result));
         turn.pageFaults = faults;
+        turn.threads = benchmark.getThreads();
         turn.withFixtures = Fixtures.perInvocation;
         turn.parts = parts.of(benchmark, result, warmup, elapsed);
         try {

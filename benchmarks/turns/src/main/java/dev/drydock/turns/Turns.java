@@ -84,6 +84,7 @@ public final class Turns implements Closeable {
                 Double.toString(measured.bytes),
                 Boolean.toString(measured.withFixtures),
                 Long.toString(measured.pageFaults),
+                Integer.toString(measured.threads),
                 Integer.toString(measured.parts.size())));
         for (Measured.Part part : measured.parts) {
             words.addAll(List.of(part.name, Double.toString(part.nanos), Long.toString(part.operations)));

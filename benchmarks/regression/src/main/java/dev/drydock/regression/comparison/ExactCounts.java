@@ -132,7 +132,7 @@ public final class ExactCounts {
     }
 
     private double ofJmh(int side) {
-        return TotalBytes.ofJmh(Collections.min(lowestTurns.get(side), BY_BYTES));
+        return Collections.min(lowestTurns.get(side), BY_BYTES).bytesOfJmh();
     }
 
     /** Returns the range of a side's rounds, without the highest fifth if all others agree. Such forks were still cold. */

@@ -4,7 +4,6 @@ import dev.drydock.regression.AllocatedBytes;
 import dev.drydock.regression.ComparedBenchmark.Count;
 import dev.drydock.regression.ProcessTurn;
 import dev.drydock.stats.TrimmedMean;
-import dev.drydock.turns.Measured;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,24 +30,19 @@ final class TotalBytes {
         add(new Pair(
                 mean(round, 0, ProcessTurn::bytes),
                 mean(round, 1, ProcessTurn::bytes),
-                Math.abs(mean(round, 1, TotalBytes::ofJmh) - mean(round, 0, TotalBytes::ofJmh))));
+                Math.abs(mean(round, 1, ProcessTurn::bytesOfJmh) - mean(round, 0, ProcessTurn::bytesOfJmh))));
     }
 
     /** Adds a round of the new build alone, beside the saved bytes of the old one. */
     void add(double before, List<ProcessTurn> round) {
         saved = true;
-        add(new Pair(before, mean(round, 0, ProcessTurn::bytes), mean(round, 0, TotalBytes::ofJmh)));
+        add(new Pair(before, mean(round, 0, ProcessTurn::bytes), mean(round, 0, ProcessTurn::bytesOfJmh)));
     }
 
     private void add(Pair pair) {
         if (Double.isFinite(pair.before + pair.after + pair.noise)) {
             pairs.add(pair);
         }
-    }
-
-    /** Returns the most bytes of an operation that may be JMH's. */
-    static double ofJmh(ProcessTurn turn) {
-        return Measured.JMH_BYTES / (double) turn.operations();
     }
 
     private static double mean(List<ProcessTurn> round, int side, ToDoubleFunction<ProcessTurn> bytes) {

@@ -2,7 +2,6 @@ package dev.drydock.regression.counts;
 
 import dev.drydock.regression.AllocatedBytes;
 import dev.drydock.regression.ProcessTurn;
-import dev.drydock.turns.Measured;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -75,7 +74,7 @@ public record Counts(SortedMap<String, Double> exact, SortedSet<String> varying,
                         .filter(other -> other.warmup() && other.operations() > turn.operations())
                         .toList())
                 .map(longer -> (turn.bytes() - longer.bytes()) / (1 - operations / (double) longer.operations()))
-                .map(share -> Math.clamp(share, 0, Math.min(turn.bytes(), Measured.JMH_BYTES / operations)))
+                .map(share -> Math.clamp(share, 0, Math.min(turn.bytes(), turn.bytesOfJmh())))
                 .orElse(0.0);
     }
 

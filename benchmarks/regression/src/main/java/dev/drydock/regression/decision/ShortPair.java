@@ -59,7 +59,8 @@ public record ShortPair(List<ProcessTurn> turns, boolean warm) {
                 turn.counts(),
                 turn.withFixtures(),
                 turn.parts(),
-                0);
+                0,
+                turn.threads());
     }
 
     /** Returns true if each build has several turns. */

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 
 /** Parses the messages of {@link dev.drydock.turns.Turns#report}. */
 final class TurnReports {
-    private static final int FIRST_PART = 10;
+    private static final int FIRST_PART = 11;
 
     private TurnReports() {}
 
@@ -39,6 +39,7 @@ final class TurnReports {
                 Collections.unmodifiableMap(counts),
                 Boolean.parseBoolean(words.get(7)),
                 Collections.unmodifiableMap(parts),
-                Long.parseLong(words.get(8)));
+                Long.parseLong(words.get(8)),
+                Integer.parseInt(words.get(9)));
     }
 }

@@ -249,21 +249,29 @@ class BuildComparisonTest {
     @Test
     void bytesOfJmhAreNoChangeAtAnySpeed() {
         for (int operations : new int[] {4, 5, 40, 41}) {
-            for (int more : new int[] {0, 200}) {
-                race.with(
-                        more + " in " + operations,
-                        () -> IntStream.range(0, 6)
-                                .mapToObj(i -> i % 2 == 0
-                                        ? new ProcessTurn(0, false, 5, 1, 1, 1000 + 400.0 / 5, Map.of())
-                                        : new ProcessTurn(
-                                                1, false, operations, 1, 1, 1000 + more + 400.0 / operations, Map.of()))
-                                .toList());
+            for (int threads : new int[] {1, 8}) {
+                for (int more : new int[] {0, 200}) {
+                    race.with(
+                            more + " in " + operations + " of " + threads,
+                            () -> IntStream.range(0, 6)
+                                    .mapToObj(i -> i % 2 == 0
+                                            ? withJmh(0, 5, threads, 1000)
+                                            : withJmh(1, operations, threads, 1000 + more))
+                                    .toList());
+                }
             }
         }
 
         assertThat(run())
                 .allMatch(each -> ((Compared) each).changed().isEmpty()
                         == each.benchmark().name().startsWith("0"));
+    }
+
+    /** A turn in which each thread has this many operations, and JMH allocates 400 bytes. */
+    private static ProcessTurn withJmh(int side, long operations, int threads, double bytes) {
+        double all = bytes + 400.0 / (double) operations;
+        return new ProcessTurn(
+                side, false, operations * threads, 1, 1, Double.NaN, all, Map.of(), false, Map.of(), 0, threads);
     }
 
     @Test

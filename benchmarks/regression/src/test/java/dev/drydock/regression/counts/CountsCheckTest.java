@@ -20,6 +20,8 @@ import java.util.TreeSet;
 import java.util.function.LongFunction;
 import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CountsCheckTest {
     private static final Benchmark STEP = new Benchmark("org.example.Map.step", "thrpt", new TreeMap<>());
@@ -155,13 +157,25 @@ class CountsCheckTest {
     }
 
     /** JMH allocates in every turn, and a slower machine divides that among fewer operations. */
-    @Test
-    void bytesDoNotDependOnTheSpeedOfTheMachine() {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 8})
+    void bytesDoNotDependOnTheSpeedOfTheMachine(int threads) {
         CountsCheck check = new CountsCheck(accepted(216, 7), 25, false);
         for (int operations : new int[] {1, 3, 30, 300, 30_000}) {
             for (int bytes : new int[] {208, 216, 224}) {
                 LongFunction<ProcessTurn> turn = count -> new ProcessTurn(
-                        0, count > operations, count, 1, 1, bytes + 400.0 / (double) count, Map.of("events", 7.0));
+                        0,
+                        count > operations,
+                        count * threads,
+                        1,
+                        1,
+                        0,
+                        bytes + 400.0 / (double) count,
+                        Map.of("events", 7.0),
+                        false,
+                        Map.of(),
+                        0,
+                        threads);
 
                 assertThat(check.check(
                                 STEP,

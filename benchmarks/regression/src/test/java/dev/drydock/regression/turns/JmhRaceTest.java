@@ -143,7 +143,7 @@ class JmhRaceTest {
             assertThat(measured.apply("callingItsFixture"))
                     .allMatch(turn -> turn.bytes() > 5_000 && turn.bytes() < 9_000);
             assertThat(measured.apply("inAThread")).allMatch(turn -> turn.bytes() > 100_000 && !turn.withFixtures());
-            assertThat(measured.apply("helped")).allMatch(turn -> Double.isNaN(turn.bytes()));
+            assertThat(measured.apply("helped")).allMatch(turn -> Double.isNaN(turn.bytes()) && turn.threads() == 2);
             assertThat(race.notes())
                     .satisfiesExactly(
                             reset -> assertThat(reset)
