@@ -93,10 +93,24 @@ public final class Builds {
      */
     public Baseline whenSaving(Path saveTo, Baseline named, String words, Build current) throws IOException {
         boolean itself = !named.saved().isEmpty()
-                && named.saved().getLast().newBuild().equals(current.name())
                 && Files.exists(saveTo)
-                && Files.isSameFile(saveTo, path(words));
-        return itself ? saved(SavedBaseline.read(saveTo, words, options, Optional.of(current.name()))) : named;
+                && Files.isSameFile(saveTo, path(words))
+                && isSame(named.saved().getLast().newBuild(), current);
+        return itself ? saved(SavedBaseline.read(saveTo, words, options, name -> isSame(name, current))) : named;
+    }
+
+    /** A jar that is built again from the same sources has other timestamps, and so another name. */
+    private boolean isSame(String name, Build current) {
+        String checksum = BuildNames.of(name).checksum();
+        if (name.equals(current.name()) || checksum.isEmpty()) {
+            return name.equals(current.name());
+        }
+        try {
+            Optional<Kept> copy = kept.ofChecksum(checksum);
+            return copy.isPresent() && ClassPath.haveSameFiles(copy.get().classPath(), current.classPath());
+        } catch (IOException e) {
+            throw cannotKeep(e);
+        }
     }
 
     private Baseline ofContent(Path file, String words) throws IOException {
@@ -108,7 +122,7 @@ public final class Builds {
         }
         return switch (kind) {
             case JAR -> new Baseline(Optional.of(finished(ofFile(words, "--against"))), List.of());
-            case RESULTS -> saved(SavedBaseline.read(file, words, options, Optional.empty()));
+            case RESULTS -> saved(SavedBaseline.read(file, words, options, name -> false));
             case JMH_JSON ->
                 throw new InputException(
                         "--against " + words + " contains JMH's own results. Their times cannot be compared"

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The newer build of a results file, with its counts.
@@ -26,9 +27,9 @@ record SavedBaseline(String name, List<ComparedBenchmark> results) {
     /**
      * Reads the build that was measured last.
      *
-     * @param skipped the name of a build that counts only if the file has no other
+     * @param skipped accepts the names of builds that count only if the file has no other
      */
-    static SavedBaseline read(Path file, String shown, BuildOptions options, Optional<String> skipped) {
+    static SavedBaseline read(Path file, String shown, BuildOptions options, Predicate<String> skipped) {
         ResultFile.Contents contents;
         try {
             contents = ResultFile.read(file);
@@ -41,9 +42,10 @@ record SavedBaseline(String name, List<ComparedBenchmark> results) {
         }
         String name = contents.results().reversed().stream()
                 .map(ComparedBenchmark::newBuild)
-                .filter(build -> !skipped.equals(Optional.of(build)))
+                .distinct()
+                .filter(skipped.negate())
                 .findFirst()
-                .orElseGet(skipped::orElseThrow);
+                .orElse(contents.results().getLast().newBuild());
         Map<Benchmark, ComparedBenchmark> last = new LinkedHashMap<>();
         contents.results().stream()
                 .filter(result -> result.newBuild().equals(name))

@@ -112,6 +112,36 @@ class SavedBaselineTest {
     }
 
     @Test
+    void aRetryRecognisesItsBuildInAJarThatWasBuiltAgain() throws Exception {
+        String first = repository.builds().current().name();
+        save(first, 1, "Queue.add");
+        Path jar = repository.folder().resolve("bench.jar");
+        Path saved = repository.folder().resolve("saved.jsonl");
+        Repository.jar(jar, "edited");
+        String edited = repository.builds().current().name();
+        save(edited, 2, "Queue.add");
+
+        Repository.jar(jar, "edited", "META-INF/maven/pom.properties");
+        Build again = repository.builds().current();
+        assertThat(again.name()).isNotEqualTo(edited);
+        assertThat(repository
+                        .builds()
+                        .whenSaving(saved, saved(), "saved.jsonl", again)
+                        .build()
+                        .map(Build::name))
+                .contains(first);
+
+        Repository.jar(jar, "edited", "a/Resource.txt");
+        Build other = repository.builds().current();
+        assertThat(repository
+                        .builds()
+                        .whenSaving(saved, saved(), "saved.jsonl", other)
+                        .build()
+                        .map(Build::name))
+                .contains(edited);
+    }
+
+    @Test
     void savingToACommittedFileDoesNotMakeAnotherBuild() throws Exception {
         save(repository.builds().current().name(), 1, "Queue.add");
         repository.commit("two");
