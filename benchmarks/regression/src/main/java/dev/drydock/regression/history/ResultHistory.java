@@ -2,6 +2,7 @@ package dev.drydock.regression.history;
 
 import dev.drydock.protocol.InputException;
 import dev.drydock.regression.Benchmark;
+import dev.drydock.regression.Build;
 import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.ComparedBenchmark.Change;
@@ -72,8 +73,8 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
         private final Predicate<Benchmark> wanted;
         private final Map<Benchmark, SortedMap<String, Levels>> levels = new HashMap<>();
 
-        /** Interned names of builds, because a long file repeats them often. */
-        private final Map<String, String> names = new HashMap<>();
+        /** The first name of each build, by its stem. */
+        private final Map<String, List<String>> names = new HashMap<>();
 
         private int results;
 
@@ -90,8 +91,8 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
                     result.benchmark(),
                     benchmark -> new TreeMap<>(Comparator.comparing((String name) -> !name.equals(Curve.TIME))
                             .thenComparing(Comparator.naturalOrder())));
-            String oldBuild = names.computeIfAbsent(result.oldBuild(), name -> name);
-            String newBuild = names.computeIfAbsent(result.newBuild(), name -> name);
+            String oldBuild = firstName(result.oldBuild());
+            String newBuild = firstName(result.newBuild());
             Map<String, Change> times = new TreeMap<>();
             result.time().ifPresent(time -> times.put(Curve.TIME, time));
             result.parts().forEach((name, time) -> times.put(Curve.TIME_OF + name, time));
@@ -110,6 +111,17 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
                                     result.at(),
                                     count,
                                     CountSteps.tolerance(result.benchmark(), name)));
+        }
+
+        private String firstName(String build) {
+            List<String> known = names.computeIfAbsent(Build.stem(build), any -> new ArrayList<>());
+            for (String name : known) {
+                if (Build.isSameName(name, build)) {
+                    return name;
+                }
+            }
+            known.add(build);
+            return build;
         }
 
         List<Line> lines(double margin) {

@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Histories of builds whose true times are known. The property {@code histories} sets their number. */
 class GeneratedHistoryTest {
     private static final double MARGIN = 0.03;
+    private static final Pattern BUILD = Pattern.compile("(\"(?:old|new)\":\")(\\d+)");
 
     @TempDir
     private Path folder;
@@ -62,6 +64,13 @@ class GeneratedHistoryTest {
 
         addLevel(1.2 + random.nextDouble());
         Curve curve = assertTrueSteps("a further regression");
+
+        List<String> plain = List.copyOf(lines);
+        lines.replaceAll(line -> BUILD.matcher(line)
+                .replaceAll(name ->
+                        "$1%07x%s".formatted(Integer.parseInt(name.group(2)), "abc".substring(0, random.nextInt(4)))));
+        assertThat(curve().steps()).as("hashes of any length").isEqualTo(curve.steps());
+        Collections.copy(lines, plain);
 
         for (String line : List.copyOf(lines)) {
             int after = random.nextInt(lines.indexOf(line), lines.size()) + 1;
