@@ -9,8 +9,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Provides the two builds of a comparison, and builds them if necessary. The results are copies in a cache folder, so
@@ -72,7 +74,7 @@ public final class Builds {
             checkNamed();
             Path file = path(words);
             if (file == null || !Files.exists(file)) {
-                return new Baseline(Optional.of(ofCommit(words)), List.of());
+                return Baseline.of(ofCommit(words));
             }
             Optional<Checkout> checkout =
                     BuildProject.of(options, machine.home()).checkout();
@@ -92,22 +94,29 @@ public final class Builds {
      * @param named what {@link #baseline} returned for these words
      */
     public Baseline whenSaving(Path saveTo, Baseline named, String words, Build current) throws IOException {
-        boolean itself = !named.saved().isEmpty()
-                && Files.exists(saveTo)
-                && Files.isSameFile(saveTo, path(words))
-                && isSame(named.saved().getLast().newBuild(), current);
-        return itself ? saved(SavedBaseline.read(saveTo, words, options, name -> isSame(name, current))) : named;
+        if (named.saved().isEmpty() || !Files.exists(saveTo) || !Files.isSameFile(saveTo, path(words))) {
+            return named;
+        }
+        Set<String> skipped = new HashSet<>();
+        Baseline baseline = named;
+        while (isSame(baseline, current) && skipped.add(baseline.name())) {
+            baseline = saved(SavedBaseline.read(saveTo, words, options, skipped::contains));
+        }
+        return baseline;
     }
 
-    /** A jar that is built again from the same sources has other timestamps, and so another name. */
-    private boolean isSame(String name, Build current) {
-        String checksum = BuildNames.of(name).checksum();
-        if (name.equals(current.name()) || checksum.isEmpty()) {
-            return name.equals(current.name());
+    /** The same code has another name if its jar was built again, or if a file that is not part of it has changed. */
+    private boolean isSame(Baseline baseline, Build current) {
+        if (Build.isSameName(baseline.name(), current.name())) {
+            return true;
         }
+        boolean otherCommit = BuildNames.of(baseline.name()).checksum().isEmpty()
+                && !Build.isSameName(
+                        baseline.name(), BuildNames.of(current.name()).start());
         try {
-            Optional<Kept> copy = kept.ofChecksum(checksum);
-            return copy.isPresent() && ClassPath.haveSameFiles(copy.get().classPath(), current.classPath());
+            return !otherCommit
+                    && baseline.build().isPresent()
+                    && ClassPath.haveSameFiles(baseline.build().get().classPath(), current.classPath());
         } catch (IOException e) {
             throw cannotKeep(e);
         }
@@ -121,7 +130,7 @@ public final class Builds {
             throw new InputException("Cannot read --against " + words + ": " + Reason.of(e));
         }
         return switch (kind) {
-            case JAR -> new Baseline(Optional.of(finished(ofFile(words, "--against"))), List.of());
+            case JAR -> Baseline.of(finished(ofFile(words, "--against")));
             case RESULTS -> saved(SavedBaseline.read(file, words, options, name -> false));
             case JMH_JSON ->
                 throw new InputException(
@@ -141,7 +150,7 @@ public final class Builds {
         try {
             Optional<Built> built = saved.find(options, machine, kept);
             if (built.isPresent()) {
-                return new Baseline(Optional.of(finished(built.get())), saved.results());
+                return new Baseline(saved.name(), Optional.of(finished(built.get())), saved.results());
             }
             reason = "it is neither a commit of this checkout nor an unchanged file, and its copy was removed.";
         } catch (InputException | EnvironmentException e) {
@@ -153,7 +162,7 @@ public final class Builds {
         options.notes()
                 .accept("Only exact counts are compared, because " + saved.name() + " cannot be measured again: "
                         + reason);
-        return new Baseline(Optional.empty(), saved.results());
+        return new Baseline(saved.name(), Optional.empty(), saved.results());
     }
 
     private Build ofCommit(String words) throws IOException {

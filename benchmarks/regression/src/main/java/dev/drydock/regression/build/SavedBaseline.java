@@ -20,7 +20,7 @@ import java.util.function.Predicate;
  * The newer build of a results file, with its counts.
  *
  * @param name of the build in the results
- * @param results for each benchmark of this build, the last one that has counts
+ * @param results for each benchmark, the last one that has counts, which is of an earlier build if this one left it out
  */
 record SavedBaseline(String name, List<ComparedBenchmark> results) {
 
@@ -48,7 +48,7 @@ record SavedBaseline(String name, List<ComparedBenchmark> results) {
                 .orElse(contents.results().getLast().newBuild());
         Map<Benchmark, ComparedBenchmark> last = new LinkedHashMap<>();
         contents.results().stream()
-                .filter(result -> result.newBuild().equals(name))
+                .filter(result -> result.newBuild().equals(name) || !skipped.test(result.newBuild()))
                 .forEach(result -> last.merge(
                         result.benchmark(), result, (was, now) -> now.counts().isEmpty() ? was : now));
         return new SavedBaseline(name, List.copyOf(last.values()));

@@ -87,7 +87,7 @@ public final class BuildComparison {
         Map<Benchmark, ComparedBenchmark> before = new HashMap<>();
         for (ComparedBenchmark result : saved) {
             before.put(result.benchmark(), result);
-            if (origin.hasOtherJdkThan(result)) {
+            if (origin.hasOtherJdkThan(result) && race.benchmarks().contains(result.benchmark())) {
                 notes.add("warning: bytes that were saved on another version of Java are not compared");
             }
         }

@@ -21,6 +21,7 @@ final class CountMeasurement implements Measurement {
     private final Race race;
     private final Benchmark benchmark;
     private final int number;
+    private final String oldBuild;
     private final ComparisonProgress progress;
     private final ExactCounts counts;
     private final RoundTimes times = new RoundTimes();
@@ -39,6 +40,7 @@ final class CountMeasurement implements Measurement {
         this.race = race;
         this.benchmark = benchmark;
         this.number = number;
+        this.oldBuild = saved.newBuild();
         this.progress = progress;
         this.counts = new ExactCounts(benchmark);
         counts.addSaved(saved, origin);
@@ -88,13 +90,14 @@ final class CountMeasurement implements Measurement {
         return times.counted() == 0
                 ? Optional.empty()
                 : Optional.of(new Compared(
-                        origin.untimed(
-                                benchmark,
-                                ExactCounts.isDifferentWork(changed)
-                                        ? BuildVerdict.OTHER_WORK
-                                        : BuildVerdict.NOT_CHECKED,
-                                counts.all(),
-                                times.seconds()),
+                        new ComparisonOrigin(oldBuild, origin.newBuild(), origin.machine())
+                                .untimed(
+                                        benchmark,
+                                        ExactCounts.isDifferentWork(changed)
+                                                ? BuildVerdict.OTHER_WORK
+                                                : BuildVerdict.NOT_CHECKED,
+                                        counts.all(),
+                                        times.seconds()),
                         changed,
                         times.counted(),
                         Optional.empty(),

@@ -13,12 +13,17 @@ import dev.drydock.regression.history.ResultFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SavedBaselineTest {
     @TempDir
@@ -139,6 +144,53 @@ class SavedBaselineTest {
                         .build()
                         .map(Build::name))
                 .contains(edited);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"plug-in", "page", "hash"})
+    void everyRetryKeepsItsBaselineWhateverRenamesTheBuild(String renamed) throws Exception {
+        Path folder = repository.folder();
+        Path plugin = folder.resolve("bench.jar");
+        Path application = place.resolve("drydock.jar");
+        try (ZipOutputStream jar = new ZipOutputStream(Files.newOutputStream(application))) {
+            jar.putNextEntry(new ZipEntry(ClassPath.DRYDOCK));
+        }
+        Builds builds = renamed.equals("plug-in")
+                ? new Builds(
+                        new BuildOptions(folder, Optional.empty(), Optional.empty(), true, List.of(plugin), any -> {}),
+                        new BuildHost(repository.kept(), Optional.empty(), List.of(application), "", Optional.empty()))
+                : repository.builds();
+        String parent = builds.current().name();
+        save(parent, 1, "Queue.add");
+        Files.writeString(folder.resolve("saved.html"), "curves");
+        repository.commit("slower");
+        save(builds.current().name(), 2, "Queue.add");
+
+        for (int retry = 1; retry <= 2; retry++) {
+            switch (renamed) {
+                case "plug-in" -> Repository.jar(plugin, "slower", "META-INF/maven/" + retry);
+                case "page" -> Files.writeString(folder.resolve("saved.html"), "curves " + retry);
+                default -> repository.git("config", "core.abbrev", String.valueOf(7 + retry));
+            }
+            Build current = builds.current();
+            Baseline baseline = builds.whenSaving(
+                    folder.resolve("saved.jsonl"), builds.baseline("saved.jsonl"), "saved.jsonl", current);
+
+            assertThat(baseline.build().orElseThrow().name()).startsWith(parent);
+            assertThat(baseline.saved()).extracting(ComparedBenchmark::newBuild).containsExactly(parent);
+            save(current.name(), 2, "Queue.add");
+        }
+    }
+
+    @Test
+    void aBenchmarkThatOneBuildLeftOutKeepsItsCounts() throws Exception {
+        save("0000001", 1, "Queue.add", "Queue.poll");
+        save("0000002", 2, "Queue.add", "Queue.poll");
+        save("0000003", 3, "Queue.add");
+
+        assertThat(saved().saved())
+                .extracting(result -> result.benchmark().name() + " " + result.newBuild())
+                .containsExactlyInAnyOrder("Queue.add 0000003", "Queue.poll 0000002");
     }
 
     @Test

@@ -108,7 +108,7 @@ final class BenchSession {
                     started.race(),
                     answers.shard(),
                     baseline.saved(),
-                    new ComparisonOrigin(baseline.saved().getLast().newBuild(), after.name(), machine));
+                    new ComparisonOrigin(baseline.name(), after.name(), machine));
         }
         Build before = baseline.build().get();
         Reasons reasons = new Reasons(before, after, started.profiled());
