@@ -27,7 +27,10 @@ final class NoisySteps {
         List<Double> noise = new ArrayList<>();
         for (int at = 1; at < values.length; at++) {
             if (at < Steps.SHORTEST || gap(values, at) <= leastJump(noise, margin)) {
-                noise.add(Math.max(values[at] / values[at - 1], values[at - 1] / values[at]));
+                // A lasting slowdown is no noise, even if it is too early or too small for a jump.
+                if (values[at] < values[at - 1] || gap(values, at) <= 1 + margin) {
+                    noise.add(Math.max(values[at] / values[at - 1], values[at - 1] / values[at]));
+                }
             } else if (at + Steps.SHORTEST <= values.length) {
                 jumps.add(at);
             } else {
@@ -40,13 +43,16 @@ final class NoisySteps {
 
     /** Returns the factor between the two sides of an index; at most 1 if they overlap. */
     private static double gap(double[] values, int at) {
-        Samples left = part(values, at - Steps.SHORTEST, at);
+        Samples left = part(values, Math.max(0, at - Steps.SHORTEST), at);
         Samples right = part(values, at, Math.min(values.length, at + Steps.SHORTEST));
         return Math.max(right.min() / left.max(), left.min() / right.max());
     }
 
     /** @param noise the factors between earlier neighbours, without the jumps */
     private static double leastJump(List<Double> noise, double margin) {
+        if (noise.isEmpty()) {
+            return 1 + margin;
+        }
         // The highest may be a small step.
         double high = Samples.of(noise.subList(Math.max(0, noise.size() - RECENT), noise.size()).stream()
                         .mapToDouble(Double::doubleValue)

@@ -100,7 +100,7 @@ class GeneratedHistoryTest {
             double factor = slowdowns == 0 ? 1 : 1.06 + random.nextDouble() * (random.nextBoolean() ? 0.1 : 1);
             double level = truth.getLast() * factor;
             planted.add(String.valueOf(truth.size()));
-            for (int left = (slowdowns == 0 ? 5 : 1) + random.nextInt(7); left > 0; left--) {
+            for (int left = (slowdowns == 0 && seed % 4 < 2 ? 5 : 1) + random.nextInt(7); left > 0; left--) {
                 baselines.add(seed % 2 == 0 ? truth.size() - 1 : 0);
                 truth.add(level);
                 lines.add(clear(truth.size() - 1, 1));
@@ -166,7 +166,19 @@ class GeneratedHistoryTest {
                 old,
                 build,
                 before,
-                after));
+                after,
+                jdk));
+    }
+
+    @Test
+    void earlySlowdownsAreNoNoiseThatHidesLaterOnes() throws IOException {
+        double[] changes = {0, .09, .08, .62, .6, .59, .84, .81, .82, .83, .83, .84, .82, 1, 1.23, 1.24, 1.22, 1.46};
+        for (double change : changes) {
+            lines.add(line(0, lines.size() + 1, BuildVerdict.SLOWER, change, 0.01, 6));
+            if (lines.size() >= 11) {
+                assertThat(curve().steps()).extracting(Step::at).contains(6);
+            }
+        }
     }
 
     @Test
