@@ -51,7 +51,7 @@ final class Levels {
         }
     }
 
-    private record Counted(String oldBuild, String newBuild, String at, Count count, double tolerance) {}
+    private record Counted(String oldBuild, String newBuild, String at, String jdk, Count count, double tolerance) {}
 
     private record Timed(String at, Change time) {
         Timed then(Timed next) {
@@ -122,16 +122,24 @@ final class Levels {
     }
 
     /** Adds a count. */
-    void addCount(String oldBuild, String newBuild, String at, Count count, double tolerance) {
-        counts.add(new Counted(oldBuild, newBuild, at, count, tolerance));
+    void addCount(String oldBuild, String newBuild, String at, String machine, Count count, double tolerance) {
+        int from = machine.indexOf("JDK");
+        String jdk = from < 0 ? "" : machine.substring(from).intern();
+        counts.add(new Counted(oldBuild, newBuild, at, jdk, count, tolerance));
     }
 
     /**
      * Returns the largest share that is noise. Noise shows both within results and between them, unlike a real change. Only
-     * falls count within results, so that regressions are no evidence of noise.
+     * falls count within results, and rises at the end not at all, so that regressions are no evidence of noise.
      */
     private double noiseOfChain() {
-        int[] links = IntStream.range(0, counts.size()).filter(this::isLink).toArray();
+        int until = counts.size();
+        while (until > 0
+                && counts.get(until - 1).count.after()
+                        > counts.get(until - 1).count.before()) {
+            until--;
+        }
+        int[] links = IntStream.range(0, until).filter(this::isLink).toArray();
         if (links.length < Steps.SHORTEST) {
             return 0;
         }
@@ -146,8 +154,11 @@ final class Levels {
         return Math.min(MOST_NOISE, NOISE_QUARTILES * Math.min(between.quantile(0.75), within));
     }
 
+    /** Returns true if a result measures the newer build of the previous one again, on the same JDK. */
     private boolean isLink(int i) {
-        return i > 0 && counts.get(i).oldBuild.equals(counts.get(i - 1).newBuild);
+        return i > 0
+                && counts.get(i).oldBuild.equals(counts.get(i - 1).newBuild)
+                && counts.get(i).jdk.equals(counts.get(i - 1).jdk);
     }
 
     private double disagreement(int link) {

@@ -109,6 +109,7 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
                                     oldBuild,
                                     newBuild,
                                     result.at(),
+                                    result.machine(),
                                     count,
                                     CountSteps.tolerance(result.benchmark(), name)));
         }

@@ -129,7 +129,8 @@ class GeneratedHistoryTest {
                         old,
                         build,
                         unit * (old < 10 ? 1 : 2) * random.nextDouble(0.99, 1.01),
-                        unit * (build < 10 ? 1 : 2) * random.nextDouble(0.99, 1.01));
+                        unit * (build < 10 ? 1 : 2) * random.nextDouble(0.99, 1.01),
+                        build < newJdk ? 21 : 25);
             }
         }
 
@@ -137,7 +138,23 @@ class GeneratedHistoryTest {
         assertThat(curve.steps()).extracting(step -> curve.since(step).build()).containsExactly("10");
     }
 
-    /** Exact bytes rise often, some by less than their tolerance, and the JDK changes once or all the time. */
+    /** However short the history of mean bytes is, and whatever its noise has shown. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aFurtherRiseOfBytesKeepsTheEarlierPoints(int seed) throws IOException {
+        random = new Random(seed);
+        for (int build = 1; build <= 12; build++) {
+            addBytes(build - 1, build, random.nextDouble(990, 1010), random.nextDouble(990, 1010), 21);
+            Curve before = curve();
+            addBytes(build, build + 1, random.nextDouble(990, 1010), 2000, 21);
+
+            assertThat(curve().points()).startsWith(before.points().toArray(Curve.Point[]::new));
+            assertThat(curve().steps()).hasSizeGreaterThan(before.steps().size());
+            lines.removeLast();
+        }
+    }
+
+    /** Exact bytes change often, some by less than their tolerance, and the JDK changes once or all the time. */
     @ParameterizedTest
     @MethodSource("seeds")
     void theJdksOfAHistoryDoNotChangeItsSteps(int seed) throws IOException {
@@ -145,10 +162,11 @@ class GeneratedHistoryTest {
         double share = random.nextDouble();
         for (int build = 1; build <= 24; build++) {
             double rise = random.nextBoolean() ? random.nextDouble(0.004) : random.nextDouble(0.1);
-            truth.add(truth.getLast() * (random.nextDouble() < share ? 1 + rise : 1));
+            double factor = seed % 3 == 0 && random.nextBoolean() ? 1 - rise : 1 + rise;
+            truth.add(truth.getLast() * (random.nextDouble() < share ? factor : 1));
             double unit = build > 1 && (seed % 4 < 2 || random.nextBoolean()) ? 90_000 : 100_000;
             int old = seed % 2 == 0 ? build - 1 : 0;
-            addBytes(old, build, unit * truth.get(old), unit * truth.get(build));
+            addBytes(old, build, unit * truth.get(old), unit * truth.get(build), unit < 100_000 ? 25 : 21);
 
             double[] bytes = truth.stream().mapToDouble(each -> 100_000 * each).toArray();
             assertThat(curve().steps().stream().map(Step::at).toList())
@@ -158,11 +176,11 @@ class GeneratedHistoryTest {
         }
     }
 
-    private void addBytes(int old, int build, double before, double after) {
+    private void addBytes(int old, int build, double before, double after, int jdk) {
         lines.add(String.format(
                 Locale.ROOT,
                 "{\"benchmark\":\"A.a\",\"verdict\":\"faster\",\"old\":\"%d\",\"new\":\"%d\","
-                        + "\"bytes\":{\"old\":%f,\"new\":%f}}",
+                        + "\"bytes\":{\"old\":%f,\"new\":%f},\"machine\":\"EPYC, JDK %d.0.1\"}",
                 old,
                 build,
                 before,
