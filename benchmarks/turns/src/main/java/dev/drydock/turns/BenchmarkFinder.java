@@ -23,7 +23,8 @@ final class BenchmarkFinder {
     private final Map<String, List<String>> fixed;
 
     /**
-     * @param fixed parameter values that replace those of the command line and the benchmark
+     * @param fixed parameter values that replace those of the command line and the benchmark; named as in {@code
+     *     size} for all benchmarks, or {@code org.example.MapStep.steps.size} for one
      */
     BenchmarkFinder(Options options, Map<String, List<String>> fixed) {
         this.options = options;
@@ -75,8 +76,9 @@ final class BenchmarkFinder {
     }
 
     private Collection<String> values(BenchmarkListEntry benchmark, String param, String[] declared) {
-        if (fixed.containsKey(param)) {
-            return fixed.get(param);
+        List<String> given = fixed.getOrDefault(benchmark.getUsername() + "." + param, fixed.get(param));
+        if (given != null) {
+            return given;
         }
         Collection<String> values = options.getParameter(param).orElse(Arrays.asList(declared));
         if (values.isEmpty()) {

@@ -10,7 +10,8 @@ import java.util.TreeMap;
  *
  * @param words its command line as typed: patterns and flags such as {@code -t 4}. {@code -f}, the number of pairs, has no
  *     effect here
- * @param params values that replace those of the benchmarks; unlike those of {@code -p}, they may contain commas
+ * @param params values that replace those of the benchmarks; unlike those of {@code -p}, they may contain commas. A
+ *     name that starts with a benchmark's name and a dot applies only to that benchmark
  */
 public record JmhCommand(BenchmarkJava java, List<String> words, SortedMap<String, SortedSet<String>> params) {
     public JmhCommand {

@@ -131,6 +131,21 @@ class JmhRaceTest {
     }
 
     @Test
+    void theValuesOfOneBenchmarkLeaveTheOthersAlone() {
+        String name = "sample.Sample.prepared";
+        JmhCommand command = new JmhCommand(
+                BenchmarkJava.own(),
+                TINY.subList(0, 8),
+                new TreeMap<>(Map.of(name + ".size", new TreeSet<>(List.of("own")))));
+        try (JmhRace race = JmhRace.start(List.of(Side.of(before)), command, folder.resolve("log"), new Random(1))) {
+            assertThat(race.benchmarks())
+                    .filteredOn(each -> each.params().containsValue("own"))
+                    .extracting(Benchmark::name)
+                    .containsOnly(name);
+        }
+    }
+
+    @Test
     void bytesAreThoseOfTheScoreInAllThreadsWithoutFixtures() {
         JmhCommand command = new JmhCommand(
                 BenchmarkJava.own(), TINY.subList(0, 8), new TreeMap<>(Map.of("size", new TreeSet<>(List.of("a,b")))));

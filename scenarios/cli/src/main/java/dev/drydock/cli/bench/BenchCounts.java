@@ -252,13 +252,14 @@ final class BenchCounts {
         return race.round(benchmark, List.of(NOT_OPTIMIZED));
     }
 
-    /** All parameter values in the file, which can differ from those of the annotations. */
+    /** Each benchmark's parameter values in the file, which can differ from those of the annotations. */
     private static SortedMap<String, SortedSet<String>> params(List<Counted> methods) {
         SortedMap<String, SortedSet<String>> values = new TreeMap<>();
         methods.forEach(each -> each.benchmark()
                 .params()
-                .forEach((name, value) ->
-                        values.computeIfAbsent(name, any -> new TreeSet<>()).add(value)));
+                .forEach((name, value) -> values.computeIfAbsent(
+                                each.benchmark().name() + "." + name, any -> new TreeSet<>())
+                        .add(value)));
         return values;
     }
 
