@@ -275,10 +275,7 @@ public final class Conductor {
                 logbook.log(start + window.durationNanos(), What.RECOVERING, "-", "");
             }
             plan.group().ifPresent(group -> group.faults().missing().forEach(logbook::addMissing));
-            plan.serverFaults()
-                    .values()
-                    .forEach(faults ->
-                            LiveServers.missing(faults, window.durationNanos()).forEach(logbook::addMissing));
+            plan.serverFaults().values().forEach(faults -> faults.tooLate().forEach(logbook::addMissing));
             operator.ifPresent(one -> one.missing().forEach(logbook::addMissing));
             counting.read();
             awaitLoad(world, window.durationNanos() + window.graceNanos());

@@ -7,9 +7,7 @@ import dev.drydock.live.outcome.ServerState;
 import dev.drydock.live.plan.BalancerPart;
 import dev.drydock.live.plan.ProxyPart;
 import dev.drydock.live.plan.ServerPart;
-import dev.drydock.record.course.Completeness;
 import dev.drydock.sim.fault.NodeMeans;
-import dev.drydock.sim.fault.RecurringFaults;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -61,16 +59,6 @@ final class LiveServers implements ServerMeans {
         this.processes = processes;
         this.log = log;
         this.readCounters = readCounters;
-    }
-
-    /** Returns the faults that did not begin during the load, because they were planned too late or the controller was behind. */
-    static List<String> missing(RecurringFaults<?, ServerMeans> faults, long endNanos) {
-        Map<String, Long> firstStarts = new TreeMap<>();
-        faults.bands().forEach(band -> firstStarts.putIfAbsent(band.what(), band.fromNanos()));
-        Stream<String> delayed = firstStarts.entrySet().stream()
-                .filter(first -> first.getValue() >= endNanos)
-                .map(first -> Completeness.delayed(first.getKey()));
-        return Stream.concat(faults.tooLate().stream(), delayed).toList();
     }
 
     @Override

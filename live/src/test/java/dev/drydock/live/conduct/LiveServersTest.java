@@ -88,11 +88,10 @@ class LiveServersTest {
         faults.start(world, servers);
         world.runUntil(2 * SECOND);
 
-        assertThat(LiveServers.missing(faults, 2 * SECOND))
+        assertThat(faults.tooLate())
                 .satisfiesExactly(
-                        planned -> assertThat(planned).startsWith("crash is planned for 5"),
-                        delayed -> assertThat(delayed).isEqualTo("crash s1 was delayed until after the load"));
-        assertThat(LiveServers.missing(faults, Long.MAX_VALUE)).hasSize(1);
+                        delayed -> assertThat(delayed).isEqualTo("crash was delayed until after the load"),
+                        planned -> assertThat(planned).startsWith("crash is planned for 5"));
     }
 
     private record Once(Distribution at, Optional<Distribution> every, Optional<Distribution> lasting)

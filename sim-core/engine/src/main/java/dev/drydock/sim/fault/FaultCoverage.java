@@ -1,18 +1,14 @@
 package dev.drydock.sim.fault;
 
 import dev.drydock.protocol.text.CountText;
-import dev.drydock.protocol.text.TimeText;
-import dev.drydock.record.course.Completeness;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /** Records which planned faults took effect in a trial. Random faults only have to be possible. */
 final class FaultCoverage {
     private final List<FaultSpec> specs;
     private final long duration;
-    private final boolean[] hit;
-    private final long[] missedAt;
+    private final List<FaultStart> starts;
     private final int[] left;
 
     /**
@@ -21,20 +17,18 @@ final class FaultCoverage {
     FaultCoverage(List<FaultSpec> specs, long duration) {
         this.specs = List.copyOf(specs);
         this.duration = duration;
-        this.hit = new boolean[specs.size()];
-        this.missedAt = new long[specs.size()];
-        Arrays.fill(missedAt, -1);
+        this.starts = specs.stream().map(spec -> new FaultStart(duration)).toList();
         this.left = new int[specs.size()];
     }
 
-    /**
-     * Records that a fault started. In a live run on a busy machine, that can be after the end.
-     *
-     * @param found whether there was a node to hit
-     */
+    /** See {@link FaultStart#began}. */
     void began(int spec, long now, boolean found) {
-        hit[spec] |= found && now < duration;
-        missedAt[spec] = now;
+        starts.get(spec).began(now, found);
+    }
+
+    /** See {@link FaultStart#skipped}. */
+    void skipped(int spec) {
+        starts.get(spec).skipped();
     }
 
     /** Records that a rolling restart reached a node, and how many nodes are left. */
@@ -70,12 +64,6 @@ final class FaultCoverage {
     }
 
     private void single(List<String> missing, int spec, String what, long atNanos) {
-        if (atNanos >= duration) {
-            missing.add(Completeness.tooLate(what, atNanos, duration));
-        } else if (!hit[spec] && missedAt[spec] >= duration) {
-            missing.add(Completeness.delayed(what));
-        } else if (!hit[spec] && missedAt[spec] >= 0) {
-            missing.add(what + " at " + TimeText.seconds(missedAt[spec]) + " found no node to hit");
-        }
+        starts.get(spec).missing(what, atNanos).ifPresent(missing::add);
     }
 }

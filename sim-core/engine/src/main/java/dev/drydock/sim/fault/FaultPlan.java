@@ -138,6 +138,8 @@ public final class FaultPlan implements FaultSchedule<NodeMeans> {
                         lastNanos = world.now();
                         inject(repeated.fault(), repeated.lasting(), until);
                         beginAt(due + repeated.every().sample(random));
+                    } else if (due < until) {
+                        coverage.skipped(number);
                     }
                 }
                 case FaultSpec.RollingRestart rolling -> roll(rolling);

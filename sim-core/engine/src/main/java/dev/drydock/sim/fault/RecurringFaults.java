@@ -6,7 +6,6 @@ import dev.drydock.record.Disruption;
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TraceEvent;
-import dev.drydock.record.course.Completeness;
 import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.random.RandomStream;
 import java.util.ArrayList;
@@ -34,7 +33,7 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> im
     private final long end;
     private final List<Occurrence> occurrences = new ArrayList<>();
     private final List<TimelineEvent> timeline = new ArrayList<>();
-    private final List<String> tooLate = new ArrayList<>();
+    private final List<Series> all = new ArrayList<>();
     private World world;
     private M means;
     private FaultObserver observer;
@@ -97,7 +96,7 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> im
 
     protected abstract Disruption disruption(F fault);
 
-    /** Describes a fault that is planned for after the end of the run. */
+    /** Describes a fault that did not begin before the end of the run. */
     protected abstract String planned(F fault);
 
     protected abstract String name(int victim);
@@ -154,13 +153,12 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> im
             F fault = faults.get(i);
             RandomStream random = streams.get(i);
             long at = fault.at().sample(random);
-            Series series = new Series(fault, random);
+            Series series = new Series(fault, random, fault.at().variance() == 0 ? at : 0);
+            all.add(series);
             if (at == 0) {
                 series.begin();
             } else if (at < end) {
                 series.timer.arm(at);
-            } else if (fault.at().variance() == 0) {
-                tooLate.add(Completeness.tooLate(planned(fault), at, end));
             }
         }
     }
@@ -175,13 +173,18 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> im
         private final F fault;
         private final RandomStream random;
         private final Timer timer = world.timer(this::begin);
+        private final FaultStart start = new FaultStart(end);
+        /** When it is planned to happen first; 0 if that is random. */
+        private final long atNanos;
 
-        Series(F fault, RandomStream random) {
+        Series(F fault, RandomStream random, long atNanos) {
+            this.atNanos = atNanos;
             this.fault = fault;
             this.random = random;
         }
 
         private void begin() {
+            start.began(world.now(), true);
             List<Integer> hit = select(fault, random);
             String what = text(fault, names(hit));
             Occurrence occurrence = new Occurrence(fault, what, world.now());
@@ -211,9 +214,11 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> im
                 : hit.stream().map(this::name).collect(Collectors.joining(" "));
     }
 
-    /** Returns the faults that were planned for after the end, a few words each. */
+    /** Returns the faults that were planned for after the end, or delayed until then in a live run; a few words each. */
     public final List<String> tooLate() {
-        return List.copyOf(tooLate);
+        return all.stream()
+                .flatMap(series -> series.start.missing(planned(series.fault), series.atNanos).stream())
+                .toList();
     }
 
     /** Returns the number of faults that have begun and not ended. */

@@ -1,0 +1,98 @@
+package dev.drydock.scenario.live;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drydock.engine.Timer;
+import dev.drydock.engine.World;
+import dev.drydock.live.conduct.InjectedFaults;
+import dev.drydock.live.conduct.RunPlan;
+import dev.drydock.protocol.balance.Randomness;
+import dev.drydock.sim.Simulation;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A controller falls behind at 5 s of 20. Each fault of the scenario must begin once in time, or be missing. */
+class LateFaultsTest {
+    private static final long SECOND = 1_000_000_000L;
+
+    private record Behind(Simulation clock, long nanos) implements World {
+        @Override
+        public long now() {
+            return clock.now() + (clock.now() < 5 * SECOND ? 0 : nanos);
+        }
+
+        @Override
+        public Timer timer(Runnable action) {
+            return clock.timer(action);
+        }
+
+        @Override
+        public Randomness stream(String name) {
+            return clock.stream(name);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{ at: 6s, isolate: n1 }",
+                "{ at: 6s..7s, isolate: n1 }",
+                "{ from: 6s, every: 2s, isolate: n1 }",
+                "{ from: 6s, every: 2s, until: 7s, isolate: n1 }",
+                "{ at: 1s, for: 1s, isolate: n1 }, { at: 6s, isolate: n1 }",
+                "{ from: 1s, every: 5s, for: 1s, isolate: n2 }, { at: 6s, isolate: n1 }"
+            })
+    void ofNodes(String faults) throws Exception {
+        assertThat(missingOfNodes(faults, SECOND / 10)).isEmpty();
+        assertThat(missingOfNodes(faults, 15 * SECOND))
+                .singleElement()
+                .asString()
+                .contains("was delayed");
+    }
+
+    private static List<String> missingOfNodes(String faults, long behind) throws Exception {
+        RunPlan.Group group = plan("nodes: { group: { protocol: raft, count: 3 } }", "faults: [" + faults + "]")
+                .group()
+                .orElseThrow();
+        try (InjectedFaults injected = new InjectedFaults(group)) {
+            Simulation clock = new Simulation(1);
+            injected.start(new Behind(clock, behind));
+            clock.runUntil(20 * SECOND);
+            return group.faults().missing();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{ at: 6s, crash: s1 }",
+                "{ at: 6s..7s, crash: s1 }",
+                "{ at: 6s, every: 2s, crash: s1 }",
+                "{ at: 1s, for: 1s, crash: s1 }, { at: 6s, crash: s1 }",
+                "{ at: 1s, every: 5s, for: 1s, slow: 1 of all }, { at: 6s, crash: s1 }"
+            })
+    void ofServers(String faults) {
+        assertThat(missingOfServers(faults, SECOND / 10)).isEmpty();
+        assertThat(missingOfServers(faults, 15 * SECOND))
+                .singleElement()
+                .asString()
+                .contains("was delayed");
+    }
+
+    private static List<String> missingOfServers(String faults, long behind) {
+        var ofApi = plan(
+                        "services: { api: { traffic: {}, balancer: { policy: random },",
+                        "  servers: { count: 9, faults: [" + faults + "] } } }")
+                .serverFaults()
+                .get("api");
+        Simulation clock = new Simulation(1);
+        ofApi.start(new Behind(clock, behind), changed -> {});
+        clock.runUntil(20 * SECOND);
+        return ofApi.tooLate();
+    }
+
+    private static RunPlan plan(String... lines) {
+        return LiveTrialPlanTest.planned(LiveTrialPlans.spec(lines));
+    }
+}
