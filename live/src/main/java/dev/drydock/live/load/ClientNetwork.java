@@ -3,31 +3,33 @@ package dev.drydock.live.load;
 import dev.drydock.engine.node.ReliableLink;
 import dev.drydock.live.plan.StoreLoadPart;
 import dev.drydock.live.plan.StoreLoadPart.ClientLink;
-import dev.drydock.protocol.balance.Randomness;
+import dev.drydock.live.transport.Shaper;
+import dev.drydock.live.transport.Transport.Impairment;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeSet;
 
-/** The simulated network between clients and nodes, in addition to the real one: delays, losses and partitions. */
+/** The simulated network between clients and nodes, in addition to the real one. Its links act like those between nodes. */
 final class ClientNetwork {
     /** One direction between a site and a node. */
     private record Way(int site, int node, boolean back) {}
 
     private final List<StoreLoadPart.Site> sites;
     private final LoadLoop loop;
-    private final Randomness random;
+    private final SplittableRandom random;
+    private final Map<Way, Shaper> shapers = new HashMap<>();
     private final Map<Way, Resending> connections = new HashMap<>();
     private Set<Integer> cut = Set.of();
-    private double moreLoss;
-    private double slower = 1;
+    private Impairment impairment = Impairment.NONE;
 
     ClientNetwork(List<StoreLoadPart.Site> sites, LoadLoop loop) {
         this.sites = sites;
         this.loop = loop;
-        this.random = loop.stream("ways");
+        this.random = new SplittableRandom(loop.stream("ways").nextLong());
     }
 
     /** Drops all messages to and from these nodes from now on. */
@@ -41,13 +43,12 @@ final class ClientNetwork {
     }
 
     /** Replaces the impairment of every link. */
-    void impair(double loss, double factor) {
-        if (!(loss >= 0 && loss <= 1) || !(factor >= 1 && factor <= 1e6)) {
-            throw new IllegalArgumentException(
-                    "loss must be from 0 to 1 and slower from 1 to 1000000, not " + loss + " and " + factor);
+    void impair(double loss, double reorder, double factor) {
+        if (!(loss >= 0 && loss <= 1) || !(reorder >= 0 && reorder <= 1) || !(factor >= 1 && factor <= 1e6)) {
+            throw new IllegalArgumentException("loss and reorder must be from 0 to 1 and slower from 1 to 1000000, not "
+                    + loss + ", " + reorder + " and " + factor);
         }
-        moreLoss = loss;
-        slower = factor;
+        impairment = new Impairment(loss, 0, reorder, factor);
     }
 
     /**
@@ -55,14 +56,16 @@ final class ClientNetwork {
      *
      * @return false if it is lost, or waits for a retransmission
      */
-    boolean carry(int process, int node, boolean back, Runnable onArrival) {
+    boolean carry(int process, int node, boolean back, int bytes, Runnable onArrival) {
         Way way = new Way(process % sites.size(), node, back);
-        if (link(way).connection() && !cut.contains(node)) {
-            return connections.computeIfAbsent(way, Resending::new).send(onArrival, loop.now());
+        Shaper shaper = shaper(way);
+        long left = shaper.leaves(loop.now(), bytes);
+        if (shaper.isConnection() && !cut.contains(node)) {
+            return connections.computeIfAbsent(way, Resending::new).send(onArrival, left);
         }
-        long delay = draw(way);
+        long delay = draw(way, left);
         if (delay != ReliableLink.LOST) {
-            arrive(loop.now() + delay, onArrival);
+            arrive(left + delay, onArrival);
         }
         return delay != ReliableLink.LOST;
     }
@@ -75,11 +78,11 @@ final class ClientNetwork {
         }
     }
 
-    private long draw(Way way) {
-        ClientLink link = link(way);
-        return isLost(link, way.node())
+    private long draw(Way way, long left) {
+        Shaper shaper = shaper(way);
+        return cut.contains(way.node()) || shaper.isLost(impairment)
                 ? ReliableLink.LOST
-                : (long) ((way.back() ? link.back() : link.there()).sample(random::nextDouble) * slower);
+                : shaper.due(left, impairment) - left;
     }
 
     private final class Resending extends ReliableLink<Runnable> {
@@ -94,12 +97,14 @@ final class ClientNetwork {
 
         @Override
         protected long transmit() {
-            return draw(way);
+            return draw(way, loop.now());
         }
 
         @Override
         protected long roundTrip() {
-            return (long) ((link(way).there().median() + link(way).back().median()) * slower);
+            return (long) ((link(way).there().delay().median()
+                            + link(way).back().delay().median())
+                    * impairment.slower());
         }
 
         @Override
@@ -119,12 +124,9 @@ final class ClientNetwork {
         }
     }
 
-    private boolean isLost(ClientLink link, int node) {
-        return cut.contains(node) || falls(link.loss()) || falls(moreLoss);
-    }
-
-    private boolean falls(double share) {
-        return share > 0 && random.nextDouble() < share;
+    private Shaper shaper(Way way) {
+        return shapers.computeIfAbsent(
+                way, any -> new Shaper(way.back() ? link(way).back() : link(way).there(), random, loop.now()));
     }
 
     private ClientLink link(Way way) {

@@ -1,10 +1,14 @@
 package dev.drydock.live.load;
 
+import dev.drydock.engine.node.ClientReply;
 import dev.drydock.live.http.HeaderText;
 import dev.drydock.live.http.Headers;
 import dev.drydock.live.plan.StoreScript.Kind;
+import dev.drydock.protocol.ClientRequest;
+import dev.drydock.protocol.KeyValueCommand;
 import dev.drydock.protocol.KeyValueResult;
 import dev.drydock.protocol.Reply;
+import dev.drydock.protocol.RequestId;
 import dev.drydock.protocol.Result;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -24,7 +28,22 @@ final class KeyValueWire {
      * @param expected value for a compare and set; otherwise null
      * @param value to write; null for a read
      */
-    record KeyValueRequest(Kind kind, long session, long sequence, String key, String expected, String value) {}
+    record KeyValueRequest(Kind kind, long session, long sequence, String key, String expected, String value) {
+        /** Returns the size that the simulator gives it. */
+        int bytes() {
+            KeyValueCommand command = switch (kind) {
+                case READ -> new KeyValueCommand.Get(key);
+                case WRITE -> new KeyValueCommand.Put(key, value);
+                case CAS -> new KeyValueCommand.Cas(key, expected, value);
+            };
+            return new ClientRequest(new RequestId(session, sequence), command).bytes();
+        }
+
+        /** Returns the size that the simulator gives a reply to it. */
+        int bytesOf(Reply reply) {
+            return new ClientReply(new RequestId(session, sequence), reply).bytes();
+        }
+    }
 
     /** A request to a node. */
     abstract static class Request extends OutgoingRequest {

@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
  *   <li>{@code GET /control/result}: returns lines for {@link LoadResults}
  *   <li>for clients of a store also {@code POST /control/final-reads}, which answers with a {@link StoreLoad.Read} when
  *     they are complete; {@code /control/members {"members":[1,2,3],"changing":false}} when a change of members begins or ends; {@code
- *     /control/cut {"to":[2,3]}} and {@code /control/impair {"loss","slower"}} for the network between clients and
+ *     /control/cut {"to":[2,3]}} and {@code /control/impair {"loss","reorder","slower"}} for the network between clients and
  *     nodes
  *   <li>for clients of a real store also {@code POST /control/warm-up}, before the run begins
  * </ul>
@@ -70,7 +70,8 @@ public final class LoadProcesses {
         control.register(
                 "/control/impair",
                 body -> clients.loop.call(() -> {
-                    clients.network.impair(amount(body, "loss", 0), amount(body, "slower", 1));
+                    clients.network.impair(
+                            amount(body, "loss", 0), amount(body, "reorder", 0), amount(body, "slower", 1));
                     return null;
                 }));
     }

@@ -22,7 +22,9 @@ final class MemberLatencies implements LeaderSearch.Group {
 
     private static Map<Integer, Double> means(Site site) {
         Map<Integer, Double> means = new TreeMap<>();
-        site.links().forEach((node, link) -> means.put(node, mean(link.there().quantiles())));
+        site.links()
+                .forEach((node, link) ->
+                        means.put(node, mean(link.there().delay().quantiles())));
         return means;
     }
 

@@ -132,9 +132,10 @@ final class StoreClients {
      */
     void send(int process, int node, Attempt attempt, Consumer<Reply> onReply, Consumer<How> onSilence) {
         int number = node + 1;
-        Consumer<Reply> back = reply -> carry(process, number, true, onSilence, () -> onReply.accept(reply));
-        Runnable closed = () -> carry(process, number, true, onSilence, () -> onSilence.accept(How.CLOSED));
-        carry(process, number, false, onSilence, () -> {
+        Consumer<Reply> back = reply ->
+                carry(process, number, true, attempt.request().bytesOf(reply), onSilence, () -> onReply.accept(reply));
+        Runnable closed = () -> carry(process, number, true, 0, onSilence, () -> onSilence.accept(How.CLOSED));
+        carry(process, number, false, attempt.request().bytes(), onSilence, () -> {
             if (system.isEmpty()) {
                 sendToOwn(part.nodes().get(number), attempt, back, onSilence);
             } else {
@@ -165,8 +166,8 @@ final class StoreClients {
         });
     }
 
-    private void carry(int process, int node, boolean back, Consumer<How> onSilence, Runnable then) {
-        if (!network.carry(process, node, back, then)) {
+    private void carry(int process, int node, boolean back, int bytes, Consumer<How> onSilence, Runnable then) {
+        if (!network.carry(process, node, back, bytes, then)) {
             onSilence.accept(How.LOST);
         }
     }

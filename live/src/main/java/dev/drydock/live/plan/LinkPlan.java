@@ -1,7 +1,7 @@
 package dev.drydock.live.plan;
 
 /**
- * Simulated network conditions for messages from a node to one peer, in addition to the real network.
+ * Simulated network conditions for one direction of a link, in addition to the real network.
  *
  * @param delay of each message before it is written
  * @param loss share of messages that are dropped, 0 to 1

@@ -73,20 +73,12 @@ public record StoreLoadPart(
     /**
      * Simulated network conditions between a client site and a node, in addition to the real network.
      *
-     * @param there delay of a request before it is written
-     * @param back delay of an answer after it was read
-     * @param loss share of requests, and of answers, that are dropped, 0 to 1
-     * @param connection true if they keep their order, and are sent again when dropped
+     * @param there for a request, before it is written
+     * @param back for an answer, after it was read
      */
-    public record ClientLink(Delays there, Delays back, double loss, boolean connection) {
+    public record ClientLink(LinkPlan there, LinkPlan back) {
         /** No changes to the real network. */
-        public static final ClientLink BARE = new ClientLink(Delays.NONE, Delays.NONE, 0, false);
-
-        public ClientLink {
-            if (!(loss >= 0 && loss <= 1)) {
-                throw new IllegalArgumentException("a share must be from 0 to 1, not " + loss);
-            }
-        }
+        public static final ClientLink BARE = new ClientLink(LinkPlan.BARE, LinkPlan.BARE);
     }
 
     /**

@@ -8,7 +8,7 @@ import java.util.random.RandomGenerator;
  * Decides what happens to each message on a link, with random draws in the simulator's order: the message waits for the
  * bottleneck behind earlier ones, is lost or not, and then takes its latency. Not thread-safe.
  */
-final class Shaper {
+public final class Shaper {
     /** The extra delay of a reordered message is at most this multiple of its latency, unless the plan specifies it. */
     private static final long REORDER_FACTOR = 3;
 
@@ -22,7 +22,7 @@ final class Shaper {
      *
      * @param now the time from which its bottleneck is free
      */
-    Shaper(LinkPlan plan, RandomGenerator random, long now) {
+    public Shaper(LinkPlan plan, RandomGenerator random, long now) {
         this.plan = plan;
         this.random = random;
         this.freeAt = now;
@@ -30,7 +30,7 @@ final class Shaper {
     }
 
     /** Returns when a message sent now has passed the bottleneck. */
-    long leaves(long now, int bytes) {
+    public long leaves(long now, int bytes) {
         if (plan.bytesPerSecond() == 0) {
             return now;
         }
@@ -39,7 +39,8 @@ final class Shaper {
         return freeAt;
     }
 
-    boolean isConnection() {
+    /** Returns true if lost messages are sent again. */
+    public boolean isConnection() {
         return plan.connection();
     }
 
@@ -48,7 +49,8 @@ final class Shaper {
         return 2 * slower(plan.delay().median(), impairment);
     }
 
-    boolean isLost(Impairment impairment) {
+    /** Draws whether a message is lost. */
+    public boolean isLost(Impairment impairment) {
         return chance(plan.loss()) || chance(impairment.loss());
     }
 
@@ -57,7 +59,7 @@ final class Shaper {
     }
 
     /** Returns when a message, or its duplicate, arrives that has passed the bottleneck at {@code left}. */
-    long due(long left, Impairment impairment) {
+    public long due(long left, Impairment impairment) {
         long delay = slower(plan.delay().sample(random::nextDouble), impairment);
         long due = left + delay;
         if (chance(plan.reorder()) || chance(impairment.reorder())) {

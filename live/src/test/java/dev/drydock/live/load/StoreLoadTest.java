@@ -13,6 +13,7 @@ import dev.drydock.live.load.HttpDouble.Answer;
 import dev.drydock.live.outcome.FailedAttempts;
 import dev.drydock.live.outcome.TrialData.Attempted;
 import dev.drydock.live.plan.Delays;
+import dev.drydock.live.plan.LinkPlan;
 import dev.drydock.live.plan.Longs;
 import dev.drydock.live.plan.Plans;
 import dev.drydock.live.plan.StoreLoadPart;
@@ -309,7 +310,7 @@ class StoreLoadTest {
     @Test
     void delaysAreAddedOnTheWayThereAndOnTheWayBack() {
         try (HttpDouble node = new HttpDouble(new StoreDouble())) {
-            ClientLink far = new ClientLink(Delays.of(20 * MILLI), Delays.of(30 * MILLI), 0, false);
+            ClientLink far = new ClientLink(link(20 * MILLI, 0, 0, false), link(30 * MILLI, 0, 0, false));
             LoadResults results =
                     play(Runs.part(Runs.open(20, MILLI), SECOND, PATIENT, Contact.LEADER, far, node.address()));
 
@@ -317,10 +318,38 @@ class StoreLoadTest {
         }
     }
 
+    private static LinkPlan link(long nanos, double loss, long bytesPerSecond, boolean connection) {
+        return new LinkPlan(Delays.of(nanos), loss, 0, 0, Delays.NONE, bytesPerSecond, false, connection);
+    }
+
+    @Test
+    void eachDirectionHasItsOwnLossBandwidthAndDetours() {
+        LinkPlan narrow = link(0, 0, 20, false);
+        LinkPlan detours = new LinkPlan(Delays.NONE, 0, 0, 1, Delays.of(300 * MILLI), 0, false);
+        for (LinkPlan slow : List.of(narrow, detours)) {
+            assertThat(playOne(new ClientLink(slow, LinkPlan.BARE), PATIENT).latencyNanos())
+                    .isGreaterThanOrEqualTo(300 * MILLI);
+            assertThat(playOne(new ClientLink(LinkPlan.BARE, slow), PATIENT).latencyNanos())
+                    .isGreaterThanOrEqualTo(300 * MILLI);
+        }
+        ClientLink deaf = new ClientLink(LinkPlan.BARE, link(0, 1, 0, false));
+        assertThat(playOne(deaf, new Patience(500 * MILLI, 500 * MILLI, SECOND)).outcome())
+                .isNotEqualTo(Outcome.OK);
+    }
+
+    private Operation playOne(ClientLink link, Patience patience) {
+        try (HttpDouble node = new HttpDouble(new StoreDouble())) {
+            return play(Runs.part(Runs.open(1, MILLI), 10 * MILLI, patience, Contact.LEADER, link, node.address()))
+                    .operations()
+                    .getFirst()
+                    .operation();
+        }
+    }
+
     @Test
     void aConnectionSendsLostRequestsAndAnswersAgain() {
         try (HttpDouble node = new HttpDouble(new StoreDouble())) {
-            ClientLink lossy = new ClientLink(Delays.of(MILLI), Delays.of(MILLI), 0.1, true);
+            ClientLink lossy = new ClientLink(link(MILLI, 0.1, 0, true), link(MILLI, 0.1, 0, true));
             LoadResults results =
                     play(Runs.part(Runs.open(50, MILLI), SECOND, PATIENT, Contact.LEADER, lossy, node.address()));
 

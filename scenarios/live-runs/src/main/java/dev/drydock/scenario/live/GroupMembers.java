@@ -32,7 +32,6 @@ import java.util.TreeMap;
 /** The nodes of a consensus group as processes. */
 final class GroupMembers {
     private final Quantiles quantiles = new Quantiles();
-    private static final long BITS = 8;
 
     private final ClusterSpec spec;
     private final Member.Limits limits;
@@ -172,17 +171,7 @@ final class GroupMembers {
         for (NodeId peer : spec.group().nodes()) {
             if (!peer.equals(node)) {
                 Endpoints.Way way = endpoints.way(node.number() - 1, peer.number() - 1, network);
-                links.put(
-                        peer.number(),
-                        new LinkPlan(
-                                quantiles.ofWay(way),
-                                way.loss(),
-                                network.duplicate(),
-                                network.reorder(),
-                                quantiles.held(way.oneWay()),
-                                way.bitsPerSecond() / BITS,
-                                network.ordered(),
-                                network.connections()));
+                links.put(peer.number(), quantiles.link(way, network, network.duplicate()));
             }
         }
         return links;

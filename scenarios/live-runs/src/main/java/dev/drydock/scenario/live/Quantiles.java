@@ -1,6 +1,7 @@
 package dev.drydock.scenario.live;
 
 import dev.drydock.live.plan.Delays;
+import dev.drydock.live.plan.LinkPlan;
 import dev.drydock.sim.network.Endpoints;
 import dev.drydock.sim.network.NetworkSpec;
 import dev.drydock.sim.random.Distribution;
@@ -20,8 +21,21 @@ final class Quantiles {
 
     private final Map<Distribution, Delays> held = new HashMap<>();
 
+    /** Returns everything that the network does to the messages on one way. */
+    LinkPlan link(Endpoints.Way way, NetworkSpec network, double duplicate) {
+        return new LinkPlan(
+                ofWay(way),
+                way.loss(),
+                duplicate,
+                network.reorder(),
+                held(way.oneWay()),
+                way.bitsPerSecond() / Byte.SIZE,
+                network.ordered(),
+                network.connections());
+    }
+
     /** Delays of messages on one way: its latency plus its jitter. */
-    Delays ofWay(Endpoints.Way way) {
+    private Delays ofWay(Endpoints.Way way) {
         return ways.computeIfAbsent(
                 List.of(way.oneWay(), way.jitter()),
                 key -> table(samples(way.oneWay(), way.jitter().orElse(null))));
@@ -34,7 +48,7 @@ final class Quantiles {
     }
 
     /** Delays of reordered messages: up to several further latencies, as in the simulated network. */
-    Delays held(Distribution latency) {
+    private Delays held(Distribution latency) {
         return held.computeIfAbsent(latency, Quantiles::drawHeld);
     }
 

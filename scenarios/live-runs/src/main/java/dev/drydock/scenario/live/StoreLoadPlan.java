@@ -6,7 +6,6 @@ import dev.drydock.live.fleet.ProcessAddress;
 import dev.drydock.live.load.LoadResults;
 import dev.drydock.live.outcome.TrialData.Attempted;
 import dev.drydock.live.plan.Address;
-import dev.drydock.live.plan.Delays;
 import dev.drydock.live.plan.LoadBounds;
 import dev.drydock.live.plan.Longs;
 import dev.drydock.live.plan.StoreLoadPart;
@@ -128,11 +127,11 @@ final class StoreLoadPlan {
                 Endpoints.Way back = endpoints.way(node, nodes.size() + site, spec.network());
                 links.put(
                         node + 1,
-                        new ClientLink(
-                                direct ? Delays.NONE : quantiles.ofWay(there),
-                                direct ? Delays.NONE : quantiles.ofWay(back),
-                                there.loss(),
-                                spec.network().connections()));
+                        direct
+                                ? ClientLink.BARE
+                                : new ClientLink(
+                                        quantiles.link(there, spec.network(), 0),
+                                        quantiles.link(back, spec.network(), 0)));
             }
             sites.add(new StoreLoadPart.Site(links));
         }

@@ -16,6 +16,7 @@ import dev.drydock.live.plan.Plans;
 import dev.drydock.live.plan.ProcessPlan;
 import dev.drydock.live.plan.Security;
 import dev.drydock.live.plan.ServerPart;
+import dev.drydock.live.plan.StoreLoadPart;
 import dev.drydock.protocol.InputException;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.live.LiveTrials.LiveOptions;
@@ -153,6 +154,25 @@ class LiveTrialPlanTest {
                         "nodes: { group: { protocol: raft } }",
                         "faults: [{ at: 1s, lyingDisk: n1 }, { at: 1s, restart: n1 }]")))
                 .hasMessageContaining("remove lyingDisk");
+    }
+
+    @Test
+    void aClientHasTheLinksOfANodeAtItsPlace() {
+        List<Member> members = planned(LiveTrialPlans.spec(
+                        "network: { regions: { oneWay: { eu us: 5ms } }, jitter: 1ms..2ms, reorder: 10%, ordered: true,",
+                        "  links: [ { from: eu, to: us, bandwidth: 1Mb/s }, { from: us, to: eu, loss: 50% } ] }",
+                        "nodes: { group: { protocol: raft, count: 2, place: [eu, us] } }",
+                        "workload: { clients: { place: [eu] } }"))
+                .members();
+
+        assertThat(((StoreLoadPart) members.get(2).part())
+                        .sites()
+                        .getFirst()
+                        .links()
+                        .get(2))
+                .isEqualTo(new StoreLoadPart.ClientLink(
+                        ((NodePart) members.get(0).part()).links().get(2),
+                        ((NodePart) members.get(1).part()).links().get(1)));
     }
 
     private static RunPlan system(String group, String call) {

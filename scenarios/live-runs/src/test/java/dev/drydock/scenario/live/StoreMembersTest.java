@@ -142,7 +142,8 @@ class StoreMembersTest {
         RunPlan plan = planned("etcd", Map.of(), true, NODES, WORKLOAD, line);
         StoreLoadPart load = (StoreLoadPart) plan.members().getLast().part();
 
-        assertThat(load.sites().getFirst().links().get(2).there().isNone()).isEqualTo(!proxied);
+        assertThat(load.sites().getFirst().links().get(2).there().delay().isNone())
+                .isEqualTo(!proxied);
         assertThat(((SystemPart) plan.members().get(1).part()).links().isPresent())
                 .isEqualTo(proxied);
         assertThat(command(plan)).contains("--listen-peer-urls=http://" + (proxied ? "127.0.1.2:2" : "198.18.7.2:2"));
