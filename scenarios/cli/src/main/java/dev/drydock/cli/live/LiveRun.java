@@ -74,6 +74,9 @@ record LiveRun(
             throw new InputException("all variants of a live run must have the same container limits: remove"
                     + " live from the sweep, and start a separate run for each value");
         }
+        if (loaded.variants().getFirst().scenario().measure().warmupNanos().isEmpty()) {
+            throw new InputException("live runs do not support measure.warmup: auto; set a time, such as 10s");
+        }
         LiveMonitor monitor = new LiveMonitor(new MonitorFiles(place.home()), sides.live(), file, results::note);
         LiveTrials live = new LiveTrials(this::open, options.live(loaded.scenario(), system), monitor, results::note);
         loaded.variants()

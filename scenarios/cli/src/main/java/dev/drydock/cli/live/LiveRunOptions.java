@@ -94,6 +94,9 @@ final class LiveRunOptions {
         if (trials < 1 || trials > 1_000) {
             throw new InputException("--trials must be between 1 and 1000, not " + trials);
         }
+        if (simulatedTrials != null && simulatedTrials < 1) {
+            throw new InputException("--simulated-trials must be at least 1, not " + simulatedTrials);
+        }
         if (system == null && (image != null || !systemOptions.isEmpty())) {
             throw new InputException((image != null ? "--image" : "--system-option")
                     + " needs a real system: add --system, such as --system etcd");

@@ -126,7 +126,11 @@ final class LiveTrialPlan {
      */
     void requirePlannable() {
         Address anywhere = new Address("127.0.0.1", 1);
-        plan(Collections.nCopies(processes(), new ProcessAddress(anywhere, anywhere, anywhere, "")));
+        try {
+            plan(Collections.nCopies(processes(), new ProcessAddress(anywhere, anywhere, anywhere, "")));
+        } catch (IllegalArgumentException beyondALimit) {
+            throw new InputException("this scenario cannot run live: " + beyondALimit.getMessage(), beyondALimit);
+        }
     }
 
     /**

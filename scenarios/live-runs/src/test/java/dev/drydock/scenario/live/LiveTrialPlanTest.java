@@ -36,6 +36,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class LiveTrialPlanTest {
@@ -154,6 +155,23 @@ class LiveTrialPlanTest {
                         "nodes: { group: { protocol: raft } }",
                         "faults: [{ at: 1s, lyingDisk: n1 }, { at: 1s, restart: n1 }]")))
                 .hasMessageContaining("remove lyingDisk");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "services: { api: { traffic: {}, balancer: { policy: random }, servers: { discipline: srpt } } } | srpt",
+                "services: { api: { traffic: {}, balancer: { policy: random }, servers: { cores: 1000 } } } | 256 cores",
+                "services: { api: { traffic: {}, balancer: { policy: random }, servers: { count: 1025 } } } | 1024 servers",
+                "services: { api: { traffic: { arrivals: { constant: 99000/s } }, balancer: { policy: random } } } | arrivals",
+                "nodes: { group: { protocol: raft }, disk: { capacity: 1MiB } } | nodes.disk.capacity"
+            })
+    void whatALiveProcessCannotDoIsAnErrorOfTheInput(String scenario, String named) {
+        TrialSpec spec = LiveTrialPlans.spec(scenario);
+        assertThatThrownBy(() -> new LiveTrialPlan(spec, 1, OPTIONS).requirePlannable())
+                .isInstanceOf(InputException.class)
+                .hasMessageContainingAll("live", named);
     }
 
     @Test
