@@ -219,6 +219,23 @@ class CalibrateTruthTest {
 
     @Test
     @Tag("simulation")
+    void workThatIsRepeatedBecauseItIsLongCountsOnce() throws Exception {
+        String work = "{ empirical: [10ms, 10ms, 10ms, 10ms, 200ms] }";
+        String api =
+                SERVICE.formatted("{ poisson: 100/s }", work, "speed: 1", "random")
+                                .replace("cores: 8", "cores: 99") + "    workPer: request\n";
+        String db =
+                "  db: { work: " + work + ", servers: { cores: 99 }, balancer: { policy: random, latency: 1ms } }\n";
+        for (String caller : List.of("timeout: 100ms, retries: { most: 3 }", "hedge: { after: 50ms, most: 2 }")) {
+            String repeating = api + "    caller: { tell: false, " + caller + " }\n";
+            assertThat(check(repeating, "{}", 0)).contains("work");
+            assertThat(check(repeating.replace(work, "1ms") + "    calls: [{ service: db }]\n" + db, "{}", 0))
+                    .containsExactly("work", "latency", "work", "latency");
+        }
+    }
+
+    @Test
+    @Tag("simulation")
     void aStoppedTrialIsFittedToItsOwnPartAndJudgesNothing() throws Exception {
         String drift = "drift: [{ at: 6s, speed: 1 }, { at: 7s, speed: 0.5 }]";
         String text = HEAD.replace("trials: 2", "trials: 1")

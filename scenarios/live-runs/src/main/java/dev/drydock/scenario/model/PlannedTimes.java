@@ -1,5 +1,6 @@
 package dev.drydock.scenario.model;
 
+import dev.drydock.balance.caller.CallerOptions;
 import dev.drydock.engine.server.Discipline;
 import dev.drydock.live.calibration.Calibration.Given;
 import dev.drydock.live.calibration.Calibration.Service;
@@ -98,8 +99,8 @@ public final class PlannedTimes {
             }
         }
         boolean onlySome = speeds.entrySet().removeIf(each -> each.getValue() == 0 || faulted.contains(each.getKey()));
-        if (onlySome && bySize) {
-            // A policy that sees the work of a request may have sent these servers only small or only large ones.
+        if ((onlySome && bySize) || repeatsWork(loaded)) {
+            // These servers may have got only small or only large requests, or the large ones more often.
             speeds.clear();
         }
         String prefix = MeasuredLoad.prefix(loaded.scenario().services(), name);
@@ -115,6 +116,15 @@ public final class PlannedTimes {
                         .mapToDouble(share -> share.mean().value())
                         .max()
                         .orElse(0));
+    }
+
+    /** Returns true if a retry or a hedge can have the work of the first attempt, also in the services that it calls. */
+    private static boolean repeatsWork(Loaded loaded) {
+        return loaded.variants().stream()
+                .flatMap(variant -> variant.scenario().services().stream())
+                .filter(service -> !service.drawsAttempts())
+                .flatMap(service -> service.caller().stream())
+                .anyMatch(caller -> !(caller instanceof CallerOptions options) || options.mostAttempts() > 1);
     }
 
     static void addParts(Nodes nodes, Map<Kind, String> parts) {
