@@ -172,7 +172,10 @@ final class ComparedMeasures {
 
     private Compared judged(Named named, ComparedSide left, ComparedSide right, double tolerance, boolean complete) {
         Basis basis = Tolerances.basis(named.unit());
-        Optional<Estimate> apart = Differences.of(left, right, basis, confidence);
+        // A median has a sample for each loss of a leader, but the losses of one trial share its conditions.
+        boolean enough = Differences.areEnough(simulated.trialsDone(), measured.trialsDone());
+        Optional<Estimate> apart = Differences.of(left, right, basis, confidence)
+                .map(each -> enough ? each : Differences.withoutInterval(each.value(), confidence));
         Status status = apart.map(each -> Differences.status(each, basis, tolerance))
                 .filter(each -> complete || each != Status.INSIDE)
                 .orElse(Status.UNDECIDED);

@@ -236,6 +236,21 @@ class CalibrateTruthTest {
 
     @Test
     @Tag("simulation")
+    void manyFaultsInOneTrialGiveNoVerdict() throws Exception {
+        String text = "scenario: Kills\nduration: 30s\nmeasure: { warmup: 1s, trials: 1 }\n"
+                + GROUP.formatted("raft", "{ from: 2s, every: 3s, for: 1s, crash: leader }");
+        LiveFiles live = PretendedLiveRun.write(
+                file("scenario", text), file("truth", GROUP_TRUTH.formatted("1ms")), folder.resolve("live"), 0);
+        Path slower = file("other", text.replace("disk:", "raft: { electionTimeout: 600ms..700ms }, disk:"));
+
+        assertThat(compare(live, slower, "{}").status()).isZero();
+        assertThat(live.comparison().orElseThrow().variants().getFirst().measures())
+                .anyMatch(each -> each.name().equals("leaderless.median"))
+                .allMatch(each -> each.status() == Status.UNDECIDED);
+    }
+
+    @Test
+    @Tag("simulation")
     void aStoppedTrialIsFittedToItsOwnPartAndJudgesNothing() throws Exception {
         String drift = "drift: [{ at: 6s, speed: 1 }, { at: 7s, speed: 0.5 }]";
         String text = HEAD.replace("trials: 2", "trials: 1")
