@@ -72,10 +72,6 @@ final class GroupMembers {
             throw new InputException(
                     "live nodes always sync all appends that wait together: remove nodes.disk.groupCommit");
         }
-        if (spec.disk().capacityBytes().isPresent()) {
-            throw new InputException("live runs do not support nodes.disk.capacity, because their disks are real:"
-                    + " remove it, or use the fault fullDisk");
-        }
         for (FaultSpec fault : spec.faults()) {
             for (FaultTraits traits : FaultTraits.of(fault)) {
                 traits.liveRefusal().ifPresent(refusal -> {

@@ -259,6 +259,12 @@ final class LiveTrialPlan {
     List<String> warnings() {
         List<String> warnings =
                 new ArrayList<>(containers.map(ContainerMembers::warnings).orElse(List.of()));
+        if (spec.cluster()
+                .filter(cluster -> cluster.disk().capacityBytes().isPresent())
+                .isPresent()) {
+            warnings.add(
+                    "Live runs ignore nodes.disk.capacity, so no disk filled up. To test a full disk, use the fault fullDisk.");
+        }
         if (options.manner() == ServerPart.Manner.SPIN
                 && options.limits().processors() > 0
                 && !options.cores().isEmpty()

@@ -164,14 +164,24 @@ class LiveTrialPlanTest {
                 "services: { api: { traffic: {}, balancer: { policy: random }, servers: { discipline: srpt } } } | srpt",
                 "services: { api: { traffic: {}, balancer: { policy: random }, servers: { cores: 1000 } } } | 256 cores",
                 "services: { api: { traffic: {}, balancer: { policy: random }, servers: { count: 1025 } } } | 1024 servers",
-                "services: { api: { traffic: { arrivals: { constant: 99000/s } }, balancer: { policy: random } } } | arrivals",
-                "nodes: { group: { protocol: raft }, disk: { capacity: 1MiB } } | nodes.disk.capacity"
+                "services: { api: { traffic: { arrivals: { constant: 99000/s } }, balancer: { policy: random } } } | arrivals"
             })
     void whatALiveProcessCannotDoIsAnErrorOfTheInput(String scenario, String named) {
         TrialSpec spec = LiveTrialPlans.spec(scenario);
         assertThatThrownBy(() -> new LiveTrialPlan(spec, 1, OPTIONS).requirePlannable())
                 .isInstanceOf(InputException.class)
                 .hasMessageContainingAll("live", named);
+    }
+
+    @Test
+    void aDiskCapacityIsIgnoredWithAWarning() {
+        String group = "nodes: { group: { protocol: raft }, disk: { %s } }";
+        assertThat(new LiveTrialPlan(LiveTrialPlans.spec(group.formatted("capacity: 1MiB")), 1, OPTIONS).warnings())
+                .singleElement()
+                .asString()
+                .contains("nodes.disk.capacity");
+        assertThat(new LiveTrialPlan(LiveTrialPlans.spec(group.formatted("")), 1, OPTIONS).warnings())
+                .isEmpty();
     }
 
     @Test
