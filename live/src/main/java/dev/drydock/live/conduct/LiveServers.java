@@ -10,6 +10,7 @@ import dev.drydock.live.plan.ServerPart;
 import dev.drydock.sim.fault.NodeMeans;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,6 +35,9 @@ final class LiveServers implements ServerMeans {
 
     /** Crashed servers whose processes are paused instead of killed. */
     private final Set<String> frozen = ConcurrentHashMap.newKeySet();
+
+    /** By server: the effects of its current faults that have reached it. */
+    private final Map<String, Set<ServerState>> reached = new ConcurrentHashMap<>();
 
     /**
      * Finds the servers of a service among the members of a run.
@@ -103,6 +107,7 @@ final class LiveServers implements ServerMeans {
 
     private void change(Member member, Condition previous, Condition condition) {
         String server = member.name();
+        reportMissed(server, previous, condition);
         if (condition.down()) {
             crash(member, previous, condition);
             return;
@@ -119,6 +124,35 @@ final class LiveServers implements ServerMeans {
         } else {
             processes.unpause(server);
         }
+    }
+
+    /** A simulated server is back at once after a crash, so it has the faults that end while a process still starts. */
+    private void reportMissed(String server, Condition previous, Condition next) {
+        Set<ServerState> had = reached.computeIfAbsent(server, any -> EnumSet.noneOf(ServerState.class));
+        Set<ServerState> due = previous.down() ? Set.of() : effects(previous);
+        Set<ServerState> lasting = effects(next);
+        if (processes.state(server) != NodeMeans.State.STARTING) {
+            had.addAll(due);
+        }
+        if (due.stream().anyMatch(effect -> !had.contains(effect) && !lasting.contains(effect))) {
+            processes
+                    .commands()
+                    .missed(server + " had not restarted after a crash, so another fault ended without effect");
+        }
+        had.retainAll(lasting);
+    }
+
+    private static Set<ServerState> effects(Condition condition) {
+        Set<ServerState> effects = EnumSet.allOf(ServerState.class);
+        effects.removeIf(effect -> !switch (effect) {
+            case FROZEN -> condition.paused();
+            case SLOWED -> condition.speed() < 1;
+            case SILENT -> condition.stalled();
+            case LEAKING -> condition.loses() > 0;
+            case ERRING -> condition.errors() > 0;
+            case CRASHED, FAILING, WELL -> false;
+        });
+        return effects;
     }
 
     /**

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LiveServersTest {
@@ -38,6 +39,7 @@ class LiveServersTest {
     private final ControlPorts ports = new ControlPorts();
     private LiveServers servers;
     private volatile boolean isContainer;
+    private volatile boolean startsSlowly;
 
     @BeforeEach
     void start() throws Exception {
@@ -45,6 +47,13 @@ class LiveServersTest {
             @Override
             public boolean takesAddressAlong() {
                 return isContainer;
+            }
+
+            @Override
+            public void start() {
+                if (!startsSlowly) {
+                    super.start();
+                }
             }
         };
         ports.add(first, List.of("/control/server"));
@@ -153,6 +162,33 @@ class LiveServersTest {
         assertThat(ports.logbook.missing()).isEmpty();
         setTroubles(new Trouble.Crash(false), new Trouble.Crash(true));
         assertThat(ports.logbook.missing()).singleElement().asString().endsWith("could not make it silent");
+    }
+
+    static List<Trouble> troublesOfARunningServer() {
+        return List.of(
+                new Trouble.Pause(),
+                new Trouble.Slow(2),
+                new Trouble.BlackHole(),
+                new Trouble.Sinkhole(),
+                new Trouble.Errors(0.5),
+                new Trouble.Leak(0.5));
+    }
+
+    @ParameterizedTest
+    @Tag("simulation")
+    @MethodSource("troublesOfARunningServer")
+    void aFaultIsMissingOnlyIfAllOfItFallsIntoARestart(Trouble trouble) {
+        startsSlowly = true;
+        setTroubles(trouble);
+        setTroubles(trouble, new Trouble.Crash(false));
+        setTroubles(trouble);
+        setTroubles(new Trouble.Drain());
+        setTroubles(trouble);
+        assertThat(ports.logbook.missing()).isEmpty();
+
+        setTroubles();
+
+        assertThat(ports.logbook.missing()).singleElement().asString().endsWith("ended without effect");
     }
 
     @Test
