@@ -22,6 +22,7 @@ final class Connections {
     private final HttpLimits limits;
     private final Map<Address, AddressQueue> queues = new LinkedHashMap<>();
     private final LoopTimer sweep;
+    private boolean ranOut;
 
     /**
      * @param most connections per address
@@ -39,6 +40,11 @@ final class Connections {
             sweep.arm(SWEEP_NANOS);
         }
         queues.computeIfAbsent(to, AddressQueue::new).send(exchange);
+    }
+
+    /** Returns true if a request has ever waited for a connection. */
+    boolean ranOut() {
+        return ranOut;
     }
 
     private void sweep() {
@@ -59,6 +65,7 @@ final class Connections {
 
         void send(OutgoingRequest exchange) {
             if (sent.size() >= most) {
+                ranOut = true;
                 waiting.add(exchange);
                 return;
             }

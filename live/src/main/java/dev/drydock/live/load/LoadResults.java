@@ -26,6 +26,7 @@ import tools.jackson.core.JacksonException;
  *     {@code cas}, or all together for a service; includes the warm-up, but not the final reads
  * @param lateness how late the generator started operations, in nanoseconds
  * @param notes for readers of the run's record; whole sentences
+ * @param heldBack true if requests waited in the generator for a free connection
  */
 public record LoadResults(
         List<Attempted> operations,
@@ -33,7 +34,8 @@ public record LoadResults(
         List<Answered> requests,
         SortedMap<String, Histogram> latencies,
         Histogram lateness,
-        List<String> notes) {
+        List<String> notes,
+        boolean heldBack) {
 
     public LoadResults {
         operations = List.copyOf(operations);
@@ -86,7 +88,8 @@ public record LoadResults(
                     requests,
                     latencies,
                     LatencyTable.histogram(head.lateness()),
-                    head.notes() == null ? List.of() : head.notes());
+                    head.notes() == null ? List.of() : head.notes(),
+                    head.heldBack());
         }
 
         private void add(ResultLine line) {

@@ -31,8 +31,10 @@ sealed interface ResultLine {
      * @param valueBytes length of written values
      * @param lateness how late operations were started, as a histogram of nanoseconds
      * @param notes for readers of the run's record
+     * @param heldBack true if requests waited for a free connection
      */
-    record Head(String of, int valueBytes, String lateness, List<String> notes) implements ResultLine {
+    record Head(String of, int valueBytes, String lateness, List<String> notes, boolean heldBack)
+            implements ResultLine {
         private static final long TOLERABLE_NANOS = 1_000_000;
 
         /** Creates the first line for the generator's results so far. On its loop. */
@@ -49,7 +51,7 @@ sealed interface ResultLine {
                         late.getValueAtPercentile(99) / 1e6,
                         late.getMaxValue() / 1e6));
             }
-            return new Head(what, valueBytes, LatencyTable.text(late), notes);
+            return new Head(what, valueBytes, LatencyTable.text(late), notes, loop.connections.ranOut());
         }
     }
 

@@ -84,6 +84,25 @@ class TrafficLoadTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"2, true", "3, false"})
+    void itReportsWhetherRequestsWaitedForAConnection(int connections, boolean heldBack) {
+        Longs zeros = Longs.of(new long[3]);
+        TrafficPart.Script atOnce = new TrafficPart.Script(0, zeros, Longs.NONE, zeros, zeros, zeros, zeros);
+        try (HttpDouble balancer = new HttpDouble(call -> Answer.of(200, ""))) {
+            LoadResults results = play(new TrafficPart(
+                    "api",
+                    atOnce,
+                    MILLI,
+                    List.of(balancer.address()),
+                    HangGuard.NANOS,
+                    new LoadBounds(connections, 10)));
+
+            assertThat(results.requests()).hasSize(3);
+            assertThat(results.heldBack()).isEqualTo(heldBack);
+        }
+    }
+
     @Test
     void whatTheAnswerTellsIsKept() {
         Map<String, String> told = Map.of(

@@ -13,6 +13,7 @@ import dev.drydock.live.load.LoadResults;
 import dev.drydock.live.outcome.TrialData;
 import dev.drydock.live.outcome.TrialData.Attempted;
 import dev.drydock.live.plan.Address;
+import dev.drydock.live.plan.LoadBounds;
 import dev.drydock.live.plan.Security;
 import dev.drydock.live.plan.ServerPart;
 import dev.drydock.live.process.LiveEvent;
@@ -250,9 +251,16 @@ final class LiveTrialPlan {
                 .orElse(List.of());
     }
 
-    /** Sentences about what the load generator did to the results of a real store. */
-    List<String> loadWarnings(ClientReports reports) {
-        return store.map(each -> each.warnings(reports.operations)).orElse(List.of());
+    /** Sentences about what the load generators did to the results. */
+    List<String> loadWarnings(RunResults collected, ClientReports reports) {
+        List<String> warnings = new ArrayList<>(
+                store.map(each -> each.warnings(reports.operations)).orElse(List.of()));
+        if (collected.results().values().stream().map(LoadResults::parse).anyMatch(LoadResults::heldBack)) {
+            warnings.add("The load generator reached its limit of " + LoadBounds.DEFAULT.connections()
+                    + " open requests at one balancer or node, and held back further ones. The simulation has no such"
+                    + " limit, so latencies and errors can differ. Lower the load, or shorten the timeout.");
+        }
+        return warnings;
     }
 
     /** Sentences about processors and containers that differ from the simulated ones. */

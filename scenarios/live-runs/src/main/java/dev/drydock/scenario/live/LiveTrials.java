@@ -151,7 +151,7 @@ public final class LiveTrials implements TrialRunner {
             seen.noted(plan.systemNotes(collected));
             seen.ran(plan.realSystem(collected));
             seen.warned(plan.warnings());
-            seen.warned(plan.loadWarnings(reports));
+            seen.warned(plan.loadWarnings(collected, reports));
             seen.noted(measured.notes());
             if (options.proof() && !plan.testsDurability()) {
                 seen.noted(List.of("Durability was not tested, because stale reads cannot show a lost write."));
