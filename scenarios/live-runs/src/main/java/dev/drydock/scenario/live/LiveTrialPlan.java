@@ -273,6 +273,11 @@ final class LiveTrialPlan {
             warnings.add(
                     "Live runs ignore nodes.disk.capacity, so no disk filled up. To test a full disk, use the fault fullDisk.");
         }
+        if ((store.isPresent() || registry.isPresent()) && !measure().startsRunning()) {
+            warnings.add(
+                    "The real nodes elected a leader before the load began, but simulated ones start cold. To compare"
+                            + " them, set measure.start to running.");
+        }
         if (options.manner() == ServerPart.Manner.SPIN
                 && options.limits().processors() > 0
                 && !options.cores().isEmpty()

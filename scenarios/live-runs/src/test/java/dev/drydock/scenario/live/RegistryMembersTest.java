@@ -118,4 +118,17 @@ class RegistryMembersTest {
                 .isInstanceOf(InputException.class)
                 .hasMessageContaining(reason);
     }
+
+    @Test
+    void aColdStartIsIgnoredWithAWarning() {
+        String service = "services: { api: { traffic: { arrivals: { poisson: 10/s } },"
+                + " balancer: { policy: random, discovery: { etcd: {} } } } }";
+
+        assertThat(new LiveTrialPlan(LiveTrialPlans.spec(service), 1, OPTIONS).warnings())
+                .isEmpty();
+        assertThat(new LiveTrialPlan(LiveTrialPlans.spec(service, "measure: { start: cold }"), 1, OPTIONS).warnings())
+                .singleElement()
+                .asString()
+                .contains("measure.start");
+    }
 }

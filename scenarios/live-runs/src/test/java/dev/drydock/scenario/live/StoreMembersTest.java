@@ -262,4 +262,15 @@ class StoreMembersTest {
                 .hasMessageContaining("remove the key")
                 .hasMessageNotContaining("--system-option");
     }
+
+    @ParameterizedTest
+    @CsvSource({"cold, 1", "running, 0"})
+    void aColdStartIsIgnoredWithAWarning(String start, int warnings) {
+        LiveTrialPlan plan = new LiveTrialPlan(
+                LiveTrialPlans.spec(NODES, WORKLOAD, "measure: { start: " + start + " }"),
+                1,
+                options("etcd", Map.of(), false));
+
+        assertThat(plan.warnings()).hasSize(warnings).allMatch(each -> each.contains("measure.start"));
+    }
 }
