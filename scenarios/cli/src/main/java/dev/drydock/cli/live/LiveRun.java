@@ -147,12 +147,14 @@ record LiveRun(
         return Exit.of(record);
     }
 
-    private static RunRecord withRemarks(RunRecord record, HostMeasurements seen) {
+    private RunRecord withRemarks(RunRecord record, HostMeasurements seen) {
         RunRecord remarked = record.noting(seen.notes()).under(seen.circumstances());
         for (String warning : seen.warnings()) {
             remarked = remarked.warning(warning);
         }
-        return remarked;
+        return sides.live().loaded().scenario().measure().precision().isAsked()
+                ? remarked.warning("Live runs ignore measure.precision. Set the number of live trials with --trials.")
+                : remarked;
     }
 
     /** Runs the trials. Returns a failure of the machine or of Docker if it came after some had finished. */

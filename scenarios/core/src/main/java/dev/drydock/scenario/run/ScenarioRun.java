@@ -8,6 +8,7 @@ import dev.drydock.record.Machine;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.TrialCommand;
 import dev.drydock.scenario.Measuring;
+import dev.drydock.scenario.Precision;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.load.CompletedScenario;
@@ -258,12 +259,27 @@ public final class ScenarioRun {
         return withTrials(each(trials)).runner(progress);
     }
 
-    /** Returns a runner whose trials take place in another way, such as live. */
+    /** Returns a runner whose trials take place in another way, such as live. No precision adds to their number. */
     public Runner runnerOn(TrialRunner world, int trials) {
         // Live trials are compared in turns, so all variants go on together.
         RunPlan plan =
                 new RunPlan(Schedule.interleaved(each(trials), Shard.WHOLE), true, BlockStore.inMemory(), false, false);
-        return new Runner(loaded.variants(), protocols, plan, Runner.checking(world), RunProgress.SILENT);
+        List<Variant> variants =
+                loaded.variants().stream().map(ScenarioRun::withoutPrecision).toList();
+        return new Runner(variants, protocols, plan, Runner.checking(world), RunProgress.SILENT);
+    }
+
+    private static Variant withoutPrecision(Variant variant) {
+        Measuring measure = variant.scenario().measure();
+        Measuring fixed = new Measuring(
+                measure.warmupNanos(),
+                measure.trials(),
+                measure.intervalNanos(),
+                measure.confidence(),
+                measure.untilLeader(),
+                Precision.NONE,
+                measure.start());
+        return new Variant(variant.settings(), variant.scenario().measured(fixed), variant.refused());
     }
 
     Runner runner(Shard shard, BlockStore blocks, Runner.Finishing finishing, RunProgress progress) {

@@ -353,4 +353,18 @@ class RunnerTest {
                 new Operation(0, new Action.Write("k", "1"), 0, 0, 10, Outcome.OK),
                 new Operation(1, new Action.Read("k", Optional.empty()), 20, 20, 30, Outcome.OK)));
     }
+
+    @Test
+    void aPrecisionAddsNoTrialsInAnotherWorld() {
+        Runner runner = ScenarioRun.of(
+                        new ScenarioText("x.yaml", SCENARIO),
+                        "measure.precision={ throughput: 0.1% }",
+                        "measure.maxTrials=10")
+                .runnerOn(Trials::run, 1);
+
+        runner.run(1);
+
+        assertThat(runner.records()).extracting(VariantRecord::trialsDone).containsExactly(1, 1);
+        assertThat(runner.isInterrupted()).isFalse();
+    }
 }
