@@ -420,9 +420,14 @@ public final class ScenarioLoader {
         Set<String> seen = new HashSet<>();
         for (Variant variant : loaded.variants()) {
             for (String key : variant.settings().keySet()) {
-                if (seen.add(key)
+                if (seen.add(key + "=" + variant.settings().get(key))
                         && variant.settings().keySet().stream().noneMatch(above -> key.startsWith(above + "."))) {
-                    removeAlternative(tree, form.print(variant.scenario()), key);
+                    removeAlternative(
+                            tree,
+                            form.print(variant.scenario()),
+                            "",
+                            key,
+                            variant.settings().keySet());
                 }
             }
             if (Stream.of(loaded.scenario(), variant.scenario())
@@ -455,19 +460,29 @@ public final class ScenarioLoader {
         return YamlPrinter.print(tree);
     }
 
-    /** Removes the block above a swept key if it has none of the keys that it has in the variant, such as {@code poisson} for {@code closed}. */
-    private static void removeAlternative(Object base, Object variant, String key) {
+    /**
+     * Removes the defaults that a swept key displaces, such as {@code topology} for {@code latency}. A block that has none of the keys that
+     * it has in the variant goes entirely, such as that of {@code poisson} for {@code closed}.
+     *
+     * @param above the path of the two trees, with its final dot
+     * @param set the paths that the variant sets
+     */
+    private static void removeAlternative(Object base, Object variant, String above, String key, Set<String> set) {
         int dot = key.indexOf('.');
         if (dot > 0 && base instanceof Map<?, ?> parent) {
             String name = key.substring(0, dot);
             Map<?, ?> own = under(base, name);
             Map<?, ?> swept = under(variant, name);
+            String path = above + name + ".";
             String rest = key.substring(dot + 1);
             String next = rest.split("\\.", 2)[0];
             if (!own.isEmpty() && swept.containsKey(next) && Collections.disjoint(own.keySet(), swept.keySet())) {
                 parent.remove(name);
             } else {
-                removeAlternative(own, swept, rest);
+                if (swept.containsKey(next)) {
+                    own.keySet().removeIf(other -> !swept.containsKey(other) && !set.contains(path + other));
+                }
+                removeAlternative(own, swept, path, rest, set);
             }
         }
     }

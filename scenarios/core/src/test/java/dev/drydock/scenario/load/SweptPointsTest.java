@@ -46,6 +46,31 @@ class SweptPointsTest {
                 .run();
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "network.latency: [1ms, 9ms]",
+                "network.regions: { near: { roundTrip: { eu us: 9ms } }, far: { roundTrip: { eu us: 90ms } } }",
+                "points: [ { network.loss: 1%, network.latency: 1ms }, { network.loss: 0%, network.latency: 9ms } ]",
+                "services.api.servers.groups: { none: [], mixed: [ { count: 2, speed: 2 }, { count: 1 } ] }",
+                "workload.arrivals.closed.clients: [1, 2]",
+                "nodes.group.protocol: [raft, epaxos]"
+            })
+    void theResolvedScenarioHasTheSameVariants(String sweep) {
+        ScenarioRun run = ScenarioRun.of(new ScenarioText("x.yaml", """
+                scenario: x
+                nodes: { group: { protocol: raft, place: [eu, eu, us] }, raft: { heartbeat: 20ms } }
+                workload: { timeout: 1s }
+                services: { api: { traffic: { arrivals: { poisson: 100/s } }, balancer: { policy: random } } }
+                sweep: { %s }
+                """.formatted(sweep)));
+
+        ScenarioRun again = ScenarioRun.of(new ScenarioText("y.yaml", run.resolved()));
+
+        assertThat(again.loaded().variants()).isEqualTo(run.loaded().variants());
+    }
+
     @Test
     void pointsAreOneDimensionBesideOtherKeys() {
         ScenarioRun run = read(LISTED + ", seed: [1, 2]");
