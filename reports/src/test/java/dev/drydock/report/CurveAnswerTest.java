@@ -103,7 +103,7 @@ class CurveAnswerTest {
                 new SampleSweep().curve("a", 10, 20, 30).curve("b", 15, 25, 20).with(Measures.LOST, 0.2);
 
         assertThat(answer(sweep))
-                .contains("at `load: 30%`. With `b` and `load: 30%`, 20 %")
+                .contains("at `30%`. With `b` and `load: 30%`, 20 %")
                 .doesNotContain("cross");
     }
 

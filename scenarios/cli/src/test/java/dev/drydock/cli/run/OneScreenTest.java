@@ -129,7 +129,7 @@ class OneScreenTest {
 
         assertThat(piped)
                 .startsWith("A test\n")
-                .contains("Theory", "were always 0 and are not shown: error rate")
+                .contains("Theory", "The error rate was always 0 and is not shown")
                 .doesNotContain("--full");
         assertThat(Done.inTerminal(100, 24, "report", out(), "--full").out()).isEqualTo(piped);
     }
