@@ -12,6 +12,7 @@ import dev.drydock.record.course.DiskLoss;
 import dev.drydock.report.comparison.RankingAnswer;
 import dev.drydock.report.live.LiveAnswer;
 import dev.drydock.report.matrix.LivenessAnswer;
+import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.HotMachineWords;
 import dev.drydock.report.wording.LeftOutWords;
 import dev.drydock.report.wording.LimitNotes;
@@ -170,10 +171,18 @@ record FindingWords(Question question, Selection chosen) {
             case VALUE -> Optional.of(result.found(Explanation.Value.class).measure());
             case FAILURE ->
                 FailureAnswer.value(result.subject(), result.variant())
-                        .filter(any -> isFirst(result))
+                        .filter(any -> isFirst(result) && isOnlyFailure(result))
                         .map(MeasureSummary::measure);
             default -> Optional.empty();
         };
+    }
+
+    /** Otherwise its sentence ends with the other variants, to which a cause would seem to refer. */
+    private boolean isOnlyFailure(Finding result) {
+        return Failure.of(question.run()).stream()
+                        .filter(each -> each.what().equals(result.subject()))
+                        .count()
+                == 1;
     }
 
     private boolean isFirst(Finding result) {

@@ -520,6 +520,19 @@ class HeadlineTest {
     }
 
     @Test
+    void aCauseIsNotAttachedToTheOtherVariantsThatFailed() {
+        Answered run = run("""
+                duration: 3s
+                measure: { trials: 2 }
+                services: { api: { traffic: { arrivals: { poisson: 50/s } }, work: { exponential: 20ms }, balancer: { policy: random } } }
+                sweep: { services.api.caller.timeout: [20ms, 30ms] }
+                expect: [errors < 1%]
+                """);
+
+        assertThat(run.answer()).contains("1 other variant failed the same expectation. With `timeout: 20ms`, ");
+    }
+
+    @Test
     void eachTimeoutIsBlamedOnceAndOnlyForItsOwnVariant() {
         Answered run = run("duration: 10s\nmeasure: { trials: 3 }\nanswer: outage\n" + RAFT
                 + "workload: { arrivals: { poisson: 50/s } }\nfaults: [ { at: 2s, crash: leader } ]\n"
