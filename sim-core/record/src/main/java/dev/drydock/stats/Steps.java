@@ -3,35 +3,30 @@ package dev.drydock.stats;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import org.apache.commons.math3.stat.StatUtils;
 import org.apache.commons.math3.stat.descriptive.rank.Median;
 import org.apache.commons.math3.stat.inference.TTest;
 import org.apache.commons.math3.util.FastMath;
 
 /**
- * Finds permanent changes in the level of a series: E-divisive (Matteson and James, "A Nonparametric Approach for
- * Multiple Change Point Analysis of Multivariate Data", Journal of the American Statistical Association 109, 2014) with
- * a rank test instead of permutations, on logarithms, so that a single outlier is not a step.
+ * Finds permanent changes in the level of a series. It compares ranks and medians of logarithms, so that a single outlier
+ * is not a step.
  *
- * <p>A segment is split where its two sides differ most, and both parts are searched again. Then the weakest step is
- * removed until all remaining steps are significant and large enough to matter. The search takes time proportional to
- * the length of the series, because each split is judged by at most {@link BestSplit#WINDOW} values on either side.
+ * <p>The values are read in order. As soon as the current level splits into two that differ significantly, a new level
+ * begins. Later values can move that border, or show that the step is negligible, but a later step cannot undo it. A
+ * search of the whole series would take the later step for noise that explains the earlier one.
  */
 public final class Steps {
     /** Minimum number of values at a level. */
     public static final int SHORTEST = 5;
 
-    /**
-     * Length up to which the significance level applies unchanged. In a longer series chance has more opportunities to
-     * look like a step, so the level is reduced in proportion.
-     */
-    private static final int USUAL_LENGTH = 150;
+    /** The significance level is this divided by the number of values so far, because each is a chance of a false step. */
+    private static final double CHANCE = 0.01;
 
-    private static final double SPLIT = 0.01;
-    private static final double STEP = 0.001;
-
-    /** With fewer values on both sides together, the rank test cannot reach {@link #STEP} for the shortest level. */
-    private static final int ENOUGH_FOR_RANKS = 23;
+    /** Number of values with which the end of a level is compared. */
+    private static final int NEAR = 23;
 
     private Steps() {}
 
@@ -53,7 +48,7 @@ public final class Steps {
      * Finds the steps of a series, in order.
      *
      * @param values all above 0, in order of time
-     * @param margin smaller steps are ignored; 0.03 is 3 percent
+     * @param margin smaller steps are ignored, 0.03 being 3 percent; a step that was found stays down to half of it
      * @throws IllegalArgumentException if a value is not a finite number above 0
      */
     public static List<Step> of(double[] values, double margin) {
@@ -64,10 +59,68 @@ public final class Steps {
                 throw new IllegalArgumentException("each value must be a finite number above 0, not " + values[i]);
             }
         }
-        double rarer = Math.min(1, (double) USUAL_LENGTH / Math.max(1, logs.length));
-        List<Integer> splits = new ArrayList<>();
-        split(logs, 0, logs.length, SPLIT * rarer, splits);
-        return new Levels(logs, splits).strongerThan(STEP * rarer, FastMath.log1p(margin));
+        double least = FastMath.log1p(margin);
+        List<Integer> borders = new ArrayList<>(List.of(0));
+        RankWindow window = new RankWindow(logs);
+        for (int until = 1; until <= logs.length; until++) {
+            window.extend();
+            OptionalInt at = window.bestSplit(least);
+            if (at.isPresent() && isStep(logs, window.from(), at.getAsInt(), until, least)) {
+                borders.add(at.getAsInt());
+                window.startAt(at.getAsInt());
+            }
+        }
+        borders.add(logs.length);
+        for (int i = 1; i < borders.size() - 1; ) {
+            if (settle(logs, borders, i, least / 2)) {
+                i++;
+            } else {
+                borders.remove(i);
+                i = Math.max(1, i - 1);
+            }
+        }
+        return between(values, borders);
+    }
+
+    /**
+     * Returns the steps between the levels of a series.
+     *
+     * @param borders the first index of each level, and the length of the series
+     */
+    public static List<Step> between(double[] values, List<Integer> borders) {
+        return IntStream.range(1, borders.size() - 1)
+                .mapToObj(i -> new Step(
+                        borders.get(i),
+                        median(values, borders.get(i - 1), borders.get(i)),
+                        median(values, borders.get(i), borders.get(i + 1))))
+                .toList();
+    }
+
+    private static boolean isStep(double[] logs, int from, int at, int until, double least) {
+        return Math.abs(median(logs, at, until) - median(logs, from, at)) >= least
+                && chance(Arrays.copyOfRange(logs, from, at), Arrays.copyOfRange(logs, at, until)) <= CHANCE / until;
+    }
+
+    /** Moves a border to where the values are nearest to their levels. Returns false if those differ too little. */
+    private static boolean settle(double[] logs, List<Integer> borders, int border, double least) {
+        int from = borders.get(border - 1);
+        int until = borders.get(border + 1);
+        double before = median(logs, from, borders.get(border));
+        double after = median(logs, borders.get(border), until);
+        double distance = 0;
+        double shortest = Double.POSITIVE_INFINITY;
+        for (int at = from + 1; at < until; at++) {
+            distance += Math.abs(logs[at - 1] - before) - Math.abs(logs[at - 1] - after);
+            if (distance < shortest) {
+                shortest = distance;
+                borders.set(border, at);
+            }
+        }
+        return Math.abs(after - before) >= least;
+    }
+
+    private static double median(double[] values, int from, int until) {
+        return new Median().evaluate(values, from, until - from);
     }
 
     /** Returns true if there may be further steps: the newest level is short and uneven, or an end of any level stands out. */
@@ -77,7 +130,7 @@ public final class Steps {
             int until = i < steps.size() ? steps.get(i).at() : values.length;
             level = Arrays.copyOfRange(values, i == 0 ? 0 : steps.get(i - 1).at(), until);
             int rest = level.length - SHORTEST + 1;
-            int near = Math.min(rest, ENOUGH_FOR_RANKS);
+            int near = Math.min(rest, NEAR);
             if (rest >= SHORTEST
                     && (standsOut(level[0], level[1], level, SHORTEST - 1, near, margin)
                             || standsOut(values[until - 1], values[until - 2], level, rest - near, near, margin))) {
@@ -99,92 +152,6 @@ public final class Steps {
     private static double chance(double[] left, double[] right) {
         double byRanks = RankSum.pValue(left, right);
         boolean apart = StatUtils.min(left) > StatUtils.max(right) || StatUtils.max(left) < StatUtils.min(right);
-        return apart && left.length + right.length < ENOUGH_FOR_RANKS
-                ? Math.min(byRanks, new TTest().homoscedasticTTest(left, right))
-                : byRanks;
-    }
-
-    /** Adds the splits between two indices, in order. */
-    private static void split(double[] logs, int from, int until, double chance, List<Integer> splits) {
-        BestSplit best = BestSplit.of(logs, from, until);
-        if (best == null || chance(best.left(logs), best.right(logs)) > chance) {
-            return;
-        }
-        split(logs, from, best.at(), chance, splits);
-        splits.add(best.at());
-        split(logs, best.at(), until, chance, splits);
-    }
-
-    /** Adjacent levels. Those that differ least are merged. */
-    private static final class Levels {
-        private final double[] logs;
-        private final List<Border> borders = new ArrayList<>();
-
-        private Levels(double[] logs, List<Integer> splits) {
-            this.logs = logs;
-            int from = 0;
-            for (int i = 0; i < splits.size(); i++) {
-                int until = i + 1 < splits.size() ? splits.get(i + 1) : logs.length;
-                borders.add(border(from, splits.get(i), until));
-                from = splits.get(i);
-            }
-        }
-
-        /**
-         * The border between two adjacent levels: its position, their medians, and the probability of such a difference
-         * by chance.
-         */
-        private record Border(int from, int at, int until, double before, double after, double chance) {}
-
-        private Border border(int from, int at, int until) {
-            double[] left = Arrays.copyOfRange(logs, from, at);
-            double[] right = Arrays.copyOfRange(logs, at, until);
-            Median median = new Median();
-            return new Border(from, at, until, median.evaluate(left), median.evaluate(right), chance(left, right));
-        }
-
-        private List<Step> strongerThan(double chance, double least) {
-            while (!borders.isEmpty()) {
-                int weakest = weakest(chance);
-                Border border = borders.get(weakest);
-                if (border.chance() <= chance && Math.abs(border.after() - border.before()) >= least) {
-                    break;
-                }
-                remove(weakest);
-            }
-            return borders.stream()
-                    .map(border -> new Step(border.at(), FastMath.exp(border.before()), FastMath.exp(border.after())))
-                    .toList();
-        }
-
-        /** Returns the border most likely to be chance or, if all are significant, the one with the smallest step. */
-        private int weakest(double chance) {
-            int weakest = 0;
-            for (int i = 1; i < borders.size(); i++) {
-                if (isWeaker(borders.get(i), borders.get(weakest), chance)) {
-                    weakest = i;
-                }
-            }
-            return weakest;
-        }
-
-        private static boolean isWeaker(Border one, Border other, double chance) {
-            if (Math.max(one.chance(), other.chance()) > chance) {
-                return one.chance() > other.chance();
-            }
-            return Math.abs(one.after() - one.before()) < Math.abs(other.after() - other.before());
-        }
-
-        private void remove(int index) {
-            Border removed = borders.remove(index);
-            if (index > 0) {
-                Border left = borders.get(index - 1);
-                borders.set(index - 1, border(left.from(), left.at(), removed.until()));
-            }
-            if (index < borders.size()) {
-                Border right = borders.get(index);
-                borders.set(index, border(removed.from(), right.at(), right.until()));
-            }
-        }
+        return apart ? Math.min(byRanks, new TTest().homoscedasticTTest(left, right)) : byRanks;
     }
 }

@@ -6,11 +6,10 @@ import dev.drydock.stats.Steps.Step;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * Finds steps in values that vary. Jumps far beyond the noise come first, and the search for {@link Steps} runs between
- * them, because it would take a later regression for noise that explains an earlier one.
+ * them, because it needs several results at each level.
  */
 final class NoisySteps {
     /** Number of values before a jump that show the noise, if there are that many. */
@@ -73,21 +72,11 @@ final class NoisySteps {
                     .map(value -> least > 0 ? value : value - least + 1)
                     .toArray();
             for (Step step : Steps.of(positive, margin)) {
-                // The search pads a short new level with older values, whose builds are not to blame.
-                int at = step.at();
-                while (Math.abs(positive[at] - step.before()) < Math.abs(positive[at] - step.after()) / 2) {
-                    at++;
-                }
-                borders.add(from + at);
+                borders.add(from + step.at());
             }
             borders.add(until);
         }
-        return IntStream.range(1, borders.size() - 1)
-                .mapToObj(i -> new Step(
-                        borders.get(i),
-                        part(values, borders.get(i - 1), borders.get(i)).quantile(0.5),
-                        part(values, borders.get(i), borders.get(i + 1)).quantile(0.5)))
-                .toList();
+        return Steps.between(values, borders);
     }
 
     private static Samples part(double[] values, int from, int until) {
