@@ -8,6 +8,9 @@ public final class AllocatedBytes {
     /** Bytes per operation that the measurement itself may allocate. */
     public static final double LEAST = 1;
 
+    /** The mean bytes of all turns vary by about a tenth between processes of the same build. */
+    public static final double MARGIN_OF_MEANS = 0.1;
+
     private static final double MARGIN = 0.005;
     private static final double SCENARIO_MARGIN = 0.04;
 
@@ -20,5 +23,10 @@ public final class AllocatedBytes {
      */
     public static double margin(Benchmark benchmark) {
         return benchmark.isScenario() ? SCENARIO_MARGIN : MARGIN;
+    }
+
+    /** Relative change below which a difference in these bytes is considered random. */
+    public static double margin(Benchmark benchmark, ComparedBenchmark.Count bytes) {
+        return bytes.mean() ? MARGIN_OF_MEANS : margin(benchmark);
     }
 }

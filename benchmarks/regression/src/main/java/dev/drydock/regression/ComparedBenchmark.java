@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -19,6 +21,7 @@ import java.util.stream.Stream;
  * @param machine the processor and Java version, such as {@code "AMD EPYC, 2 cores, JDK 25.0.1"}
  * @param typical the change of a typical turn, if the totals of all turns show another and are the {@code time}
  * @param parts times besides the score by name: of the methods of a group, and of the tail of sampled times
+ * @param newFiles the {@link BuildFiles#checksum} of the newer build; empty if it is unknown
  */
 public record ComparedBenchmark(
         Benchmark benchmark,
@@ -32,11 +35,19 @@ public record ComparedBenchmark(
         String at,
         String machine,
         Optional<Change> typical,
-        SortedMap<String, Change> parts) {
+        SortedMap<String, Change> parts,
+        String newFiles) {
+    private static final Pattern JDK = Pattern.compile("JDK (\\d{1,9})");
 
     public ComparedBenchmark {
         counts = Collections.unmodifiableSortedMap(new TreeMap<>(counts));
         parts = Collections.unmodifiableSortedMap(new TreeMap<>(parts));
+    }
+
+    /** Returns the major version of Java in the name of a machine. */
+    public static Optional<Integer> jdk(String machine) {
+        Matcher version = JDK.matcher(machine);
+        return version.find() ? Optional.of(Integer.valueOf(version.group(1))) : Optional.empty();
     }
 
     /** Returns the changes of the score and of its parts. */
@@ -70,6 +81,15 @@ public record ComparedBenchmark(
         }
     }
 
-    /** One count in both builds. */
-    public record Count(double before, double after) {}
+    /**
+     * One count in both builds.
+     *
+     * @param mean true if it is the mean of turns that differ, and therefore not exact
+     */
+    public record Count(double before, double after, boolean mean) {
+        /** Creates an exact count. */
+        public Count(double before, double after) {
+            this(before, after, false);
+        }
+    }
 }

@@ -3,16 +3,16 @@ package dev.drydock.regression.build;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
 import dev.drydock.regression.Build;
+import dev.drydock.regression.BuildFiles;
+import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.build.BuildCache.Kept;
 import dev.drydock.regression.build.ProjectBuilds.Built;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Provides the two builds of a comparison, and builds them if necessary. The results are copies in a cache folder, so
@@ -97,29 +97,19 @@ public final class Builds {
         if (named.saved().isEmpty() || !Files.exists(saveTo) || !Files.isSameFile(saveTo, path(words))) {
             return named;
         }
-        Set<String> skipped = new HashSet<>();
-        Baseline baseline = named;
-        while (isSame(baseline, current) && skipped.add(baseline.name())) {
-            baseline = saved(SavedBaseline.read(saveTo, words, options, skipped::contains));
-        }
-        return baseline;
+        String files = new BuildFiles(current).checksum();
+        SavedBaseline earlier =
+                SavedBaseline.read(saveTo, words, known -> {}, result -> isOf(result, current.name(), files));
+        return earlier.equals(new SavedBaseline(named.name(), named.saved())) ? named : saved(earlier);
     }
 
     /** The same code has another name if its jar was built again, or if a file that is not part of it has changed. */
-    private boolean isSame(Baseline baseline, Build current) {
-        if (Build.isSameName(baseline.name(), current.name())) {
-            return true;
-        }
-        boolean otherCommit = BuildNames.of(baseline.name()).checksum().isEmpty()
-                && !Build.isSameName(
-                        baseline.name(), BuildNames.of(current.name()).start());
-        try {
-            return !otherCommit
-                    && baseline.build().isPresent()
-                    && ClassPath.haveSameFiles(baseline.build().get().classPath(), current.classPath());
-        } catch (IOException e) {
-            throw cannotKeep(e);
-        }
+    private static boolean isOf(ComparedBenchmark result, String build, String files) {
+        String name = result.newBuild();
+        boolean otherCommit = BuildNames.of(name).checksum().isEmpty()
+                && !Build.isSameName(name, BuildNames.of(build).start());
+        return Build.isSameName(name, build)
+                || (!otherCommit && result.newFiles().equals(files));
     }
 
     private Baseline ofContent(Path file, String words) throws IOException {
@@ -131,7 +121,7 @@ public final class Builds {
         }
         return switch (kind) {
             case JAR -> Baseline.of(finished(ofFile(words, "--against")));
-            case RESULTS -> saved(SavedBaseline.read(file, words, options, name -> false));
+            case RESULTS -> saved(SavedBaseline.read(file, words, options.notes(), result -> false));
             case JMH_JSON ->
                 throw new InputException(
                         "--against " + words + " contains JMH's own results. Their times cannot be compared"

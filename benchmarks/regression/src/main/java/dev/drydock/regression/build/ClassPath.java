@@ -7,16 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 import java.util.stream.Stream;
-import java.util.zip.ZipFile;
 
 /** Reads class paths: jars that belong together, and their contents. */
 final class ClassPath {
@@ -114,23 +111,5 @@ final class ClassPath {
             // Java also ignores unreadable entries.
             return false;
         }
-    }
-
-    /** Returns true if two lists of jars have the same files, apart from those in which build tools note the time. */
-    static boolean haveSameFiles(List<Path> one, List<Path> other) throws IOException {
-        return Stream.concat(one.stream(), other.stream()).allMatch(Files::isRegularFile)
-                && checksums(one).equals(checksums(other));
-    }
-
-    private static Map<String, Long> checksums(List<Path> jars) throws IOException {
-        Map<String, Long> files = new HashMap<>();
-        for (Path jar : jars) {
-            try (ZipFile zip = new ZipFile(jar.toFile())) {
-                zip.stream()
-                        .filter(entry -> !entry.getName().matches("META-INF/(MANIFEST\\.MF|maven/.*)"))
-                        .forEach(entry -> files.putIfAbsent(entry.getName(), entry.getCrc()));
-            }
-        }
-        return files;
     }
 }

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -27,31 +28,26 @@ record SavedBaseline(String name, List<ComparedBenchmark> results) {
     /**
      * Reads the build that was measured last.
      *
-     * @param skipped accepts the names of builds that count only if the file has no other
+     * @param skipped accepts the results that count only if the file has no other
      */
-    static SavedBaseline read(Path file, String shown, BuildOptions options, Predicate<String> skipped) {
+    static SavedBaseline read(Path file, String shown, Consumer<String> notes, Predicate<ComparedBenchmark> skipped) {
         ResultFile.Contents contents;
         try {
             contents = ResultFile.read(file);
         } catch (InputException e) {
             throw new InputException(e.getMessage());
         }
-        contents.warnings().forEach(options.notes());
+        contents.warnings().forEach(notes);
         if (contents.results().isEmpty()) {
             throw new InputException("--against " + shown + " must have results, but it has none.");
         }
-        String name = contents.results().reversed().stream()
-                .map(ComparedBenchmark::newBuild)
-                .distinct()
-                .filter(skipped.negate())
-                .findFirst()
-                .orElse(contents.results().getLast().newBuild());
+        List<ComparedBenchmark> others =
+                contents.results().stream().filter(skipped.negate()).toList();
+        List<ComparedBenchmark> results = others.isEmpty() ? contents.results() : others;
         Map<Benchmark, ComparedBenchmark> last = new LinkedHashMap<>();
-        contents.results().stream()
-                .filter(result -> result.newBuild().equals(name) || !skipped.test(result.newBuild()))
-                .forEach(result -> last.merge(
-                        result.benchmark(), result, (was, now) -> now.counts().isEmpty() ? was : now));
-        return new SavedBaseline(name, List.copyOf(last.values()));
+        results.forEach(result -> last.merge(
+                result.benchmark(), result, (was, now) -> now.counts().isEmpty() ? was : now));
+        return new SavedBaseline(results.getLast().newBuild(), List.copyOf(last.values()));
     }
 
     /** Finds the build itself if it is still available: as a cached copy, an unchanged file, or a commit. */

@@ -9,8 +9,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -19,8 +17,9 @@ import java.util.stream.Stream;
  * @param oldBuild its name in results
  * @param newBuild its name in results
  * @param machine the processor and Java version
+ * @param newFiles as in {@link ComparedBenchmark}
  */
-public record ComparisonOrigin(String oldBuild, String newBuild, String machine) {
+public record ComparisonOrigin(String oldBuild, String newBuild, String machine, String newFiles) {
     /** Returns a result of this comparison that has no times. */
     public ComparedBenchmark untimed(
             Benchmark benchmark, BuildVerdict verdict, SortedMap<String, Count> counts, double seconds) {
@@ -36,15 +35,14 @@ public record ComparisonOrigin(String oldBuild, String newBuild, String machine)
                 now(),
                 machine,
                 Optional.empty(),
-                new TreeMap<>());
+                new TreeMap<>(),
+                newFiles);
     }
 
     /** Returns true if a result is known to come from another major version of Java. */
     boolean hasOtherJdkThan(ComparedBenchmark result) {
         return Stream.of(machine, result.machine())
-                        .flatMap(name ->
-                                Pattern.compile("JDK \\d+").matcher(name).results())
-                        .map(MatchResult::group)
+                        .flatMap(name -> ComparedBenchmark.jdk(name).stream())
                         .distinct()
                         .count()
                 > 1;

@@ -90,7 +90,7 @@ final class CountMeasurement implements Measurement {
         return times.counted() == 0
                 ? Optional.empty()
                 : Optional.of(new Compared(
-                        new ComparisonOrigin(oldBuild, origin.newBuild(), origin.machine())
+                        new ComparisonOrigin(oldBuild, origin.newBuild(), origin.machine(), origin.newFiles())
                                 .untimed(
                                         benchmark,
                                         ExactCounts.isDifferentWork(changed)

@@ -241,7 +241,8 @@ final class PairMeasurement implements Measurement {
                                 ComparisonOrigin.now(),
                                 origin.machine(),
                                 found.score().typical().filter(any -> isComparable()),
-                                otherWork ? new TreeMap<>() : found.parts()),
+                                otherWork ? new TreeMap<>() : found.parts(),
+                                origin.newFiles()),
                         counts.changed(),
                         Math.max(1, times.counted()),
                         suspected

@@ -14,9 +14,6 @@ import java.util.function.ToDoubleFunction;
  * into few turns, but also those of code that is not fully compiled yet, so it needs statistics.
  */
 final class TotalBytes {
-    /** Totals vary by about a tenth between processes of the same build. */
-    private static final double MARGIN = 0.1;
-
     private static final double LEVEL = 0.99;
 
     private final List<Pair> pairs = new ArrayList<>();
@@ -65,14 +62,14 @@ final class TotalBytes {
     Optional<Count> above(Count lowest, boolean lowestChanged) {
         return Optional.of(pairs)
                 .filter(all -> !all.isEmpty() && (lowestChanged || !saved))
-                .map(all -> new Count(of(Pair::before).value(), of(Pair::after).value()))
+                .map(all -> new Count(of(Pair::before).value(), of(Pair::after).value(), true))
                 .filter(totals -> isAbove(totals.before(), lowest.before())
                         || isAbove(totals.after(), lowest.after())
                         || (!lowestChanged && differ()));
     }
 
     private static boolean isAbove(double more, double less) {
-        return more - less >= Math.max(AllocatedBytes.LEAST, MARGIN * less);
+        return more - less >= Math.max(AllocatedBytes.LEAST, AllocatedBytes.MARGIN_OF_MEANS * less);
     }
 
     /** Returns true if the estimate for the new build is above the margin, however uncertain it is. */

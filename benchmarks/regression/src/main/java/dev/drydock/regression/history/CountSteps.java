@@ -1,11 +1,11 @@
 package dev.drydock.regression.history;
 
 import dev.drydock.regression.AllocatedBytes;
-import dev.drydock.regression.Benchmark;
 import dev.drydock.stats.Samples;
 import dev.drydock.stats.Steps.Step;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntToDoubleFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
@@ -25,11 +25,6 @@ final class CountSteps {
 
     private CountSteps() {}
 
-    /** Relative change that is considered random. */
-    static double tolerance(Benchmark benchmark, String count) {
-        return count.equals(AllocatedBytes.NAME) ? AllocatedBytes.margin(benchmark) : 0;
-    }
-
     static boolean isStep(double before, double after, double tolerance) {
         double apart = Math.abs(after - before);
         return tolerance == 0
@@ -38,13 +33,17 @@ final class CountSteps {
                 : apart > AllocatedBytes.LEAST && apart > tolerance * Math.min(before, after);
     }
 
-    static List<Step> of(double[] values, double tolerance) {
+    /** @param tolerance the relative change of each value that may be chance */
+    static List<Step> of(double[] values, IntToDoubleFunction tolerance) {
         List<Step> steps = new ArrayList<>();
-        double level = values[0];
+        int level = 0;
         for (int i = 1; i < values.length; i++) {
-            if (isStep(level, values[i], tolerance)) {
-                steps.add(new Step(i, level, values[i]));
-                level = values[i];
+            double chance = tolerance.applyAsDouble(i);
+            // What an earlier result tolerated is not this build's change.
+            level = chance < tolerance.applyAsDouble(i - 1) ? i - 1 : level;
+            if (isStep(values[level], values[i], chance)) {
+                steps.add(new Step(i, values[level], values[i]));
+                level = i;
             }
         }
         // Only falls are evidence of noise, so that a further regression cannot hide the earlier ones.

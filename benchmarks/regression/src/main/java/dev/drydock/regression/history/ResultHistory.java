@@ -6,10 +6,6 @@ import dev.drydock.regression.Build;
 import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.ComparedBenchmark.Change;
-import dev.drydock.regression.history.Curve.Point;
-import dev.drydock.regression.history.Levels.Level;
-import dev.drydock.stats.Steps;
-import dev.drydock.stats.Steps.Step;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -47,27 +43,15 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
     public static ResultHistory read(Path file, double margin, Predicate<Benchmark> wanted) {
         Collector collector = new Collector(wanted);
         Optional<String> warning = ResultFile.read(file, collector::add);
-        List<Curve> curves = collector.lines(margin).parallelStream()
-                .map(line -> curve(line, margin))
+        List<Curve> curves = collector.levels.entrySet().stream()
+                .sorted(Map.Entry.comparingByKey(ORDER))
+                .flatMap(benchmark -> benchmark.getValue().entrySet().stream())
+                .toList()
+                .parallelStream()
+                .flatMap(quantity -> quantity.getValue().curves(quantity.getKey(), margin).stream())
                 .toList();
         return new ResultHistory(curves, collector.results, warning);
     }
-
-    private static Curve curve(Line line, double margin) {
-        double[] values = Levels.searched(line.levels);
-        List<Point> points = line.levels.stream().map(Level::point).toList();
-        boolean unclear =
-                line.levels.stream().anyMatch(each -> Math.abs(each.point().value() / each.searched() - 1) > margin);
-        boolean isTime = Curve.isTime(line.quantity);
-        List<Step> steps = isTime
-                ? NoisySteps.ofTimes(values, margin)
-                : CountSteps.of(values, CountSteps.tolerance(line.benchmark, line.quantity));
-        boolean unsettled = isTime && (unclear || Steps.mayHide(values, steps, margin));
-        return new Curve(line.benchmark, line.quantity, line.reference, points, steps, unsettled);
-    }
-
-    /** A curve without its steps. */
-    private record Line(Benchmark benchmark, String quantity, String reference, List<Level> levels) {}
 
     private static final class Collector {
         private final Predicate<Benchmark> wanted;
@@ -99,19 +83,16 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
             times.values()
                     .removeIf(time -> !(time.value() > -1 && Double.isFinite(time.value()))
                             || time.verdict() == BuildVerdict.NOT_CHECKED);
-            times.forEach((quantity, time) -> quantities
-                    .computeIfAbsent(quantity, name -> new Levels())
-                    .addTime(oldBuild, newBuild, result.at(), time));
+            Benchmark benchmark = result.benchmark();
+            times.forEach((quantity, time) -> ((TimeLevels)
+                            quantities.computeIfAbsent(quantity, any -> new TimeLevels(benchmark)))
+                    .add(oldBuild, newBuild, result.at(), time));
+            int jdk = ComparedBenchmark.jdk(result.machine()).orElse(0);
             result.counts()
-                    .forEach((name, count) -> quantities
-                            .computeIfAbsent(Curve.isTime(name) ? "counted " + name : name, any -> new Levels())
-                            .addCount(
-                                    oldBuild,
-                                    newBuild,
-                                    result.at(),
-                                    result.machine(),
-                                    count,
-                                    CountSteps.tolerance(result.benchmark(), name)));
+                    .forEach((name, count) -> ((CountLevels) quantities.computeIfAbsent(
+                                    Curve.isTime(name) ? "counted " + name : name,
+                                    any -> new CountLevels(benchmark, name)))
+                            .add(oldBuild, newBuild, result.at(), jdk, count));
         }
 
         private String firstName(String build) {
@@ -123,17 +104,6 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
             }
             known.add(build);
             return build;
-        }
-
-        List<Line> lines(double margin) {
-            List<Line> lines = new ArrayList<>();
-            levels.keySet().stream()
-                    .sorted(ORDER)
-                    .forEach(benchmark -> levels.get(benchmark)
-                            .forEach((quantity, scales) -> scales.byReference(margin)
-                                    .forEach((reference, scale) ->
-                                            lines.add(new Line(benchmark, quantity, reference, scale)))));
-            return lines;
         }
     }
 }

@@ -106,7 +106,10 @@ public final class ResultJson {
             String newer,
 
             @Json("When, in UTC.") String at,
-            String machine) {}
+            String machine,
+
+            @Json(value = "Checksum of the files in the newer build, by which a retry recognises it.", omitEmpty = true)
+            String newFiles) {}
 
     @JsonInclude(JsonInclude.Include.NON_NULL)
     @Json(name = "further", value = "Another result of the same pairs.")
@@ -124,16 +127,26 @@ public final class ResultJson {
             int morePairs,
             @Json(omitEmpty = true) Double margin) {}
 
+    @JsonInclude(JsonInclude.Include.NON_NULL)
     @Json(name = "sides", value = "A count in both builds.")
     record Sides(
             double old,
-            @Json(name = "new") @JsonProperty("new") double newer) {}
+            @Json(name = "new") @JsonProperty("new") double newer,
+
+            @Json(value = "True if bytes are allocated in bursts, so that these are means and vary.", omitEmpty = true)
+            Boolean mean) {
+        Count count() {
+            return new Count(old, newer, Boolean.TRUE.equals(mean));
+        }
+    }
 
     /** Returns the line, without a line break. */
     public static String write(ComparedBenchmark result) {
         Optional<Change> time = result.time();
         SortedMap<String, Sides> counts = new TreeMap<>();
-        result.counts().forEach((name, count) -> counts.put(name, new Sides(count.before(), count.after())));
+        result.counts()
+                .forEach((name, count) ->
+                        counts.put(name, new Sides(count.before(), count.after(), count.mean() ? true : null)));
         Sides bytes = counts.remove(AllocatedBytes.NAME);
         SortedMap<String, Other> parts = new TreeMap<>();
         result.parts().forEach((name, change) -> parts.put(name, other(change, change.margin())));
@@ -162,7 +175,8 @@ public final class ResultJson {
                 result.oldBuild(),
                 result.newBuild(),
                 result.at(),
-                result.machine()));
+                result.machine(),
+                result.newFiles().isEmpty() ? null : result.newFiles()));
     }
 
     private static Other other(Change change) {
@@ -236,7 +250,8 @@ public final class ResultJson {
                 orEmpty(line.at),
                 orEmpty(line.machine),
                 Optional.ofNullable(line.typical).map(each -> change(each, line)),
-                parts);
+                parts,
+                orEmpty(line.newFiles));
     }
 
     private static Change change(Other other, Line line) {
@@ -275,9 +290,9 @@ public final class ResultJson {
 
     private static SortedMap<String, Count> counts(Line line) {
         SortedMap<String, Count> counts = new TreeMap<>();
-        orNone(line.counts).forEach((name, sides) -> counts.put(name, new Count(sides.old, sides.newer)));
+        orNone(line.counts).forEach((name, sides) -> counts.put(name, sides.count()));
         if (line.bytes != null) {
-            counts.put(AllocatedBytes.NAME, new Count(line.bytes.old, line.bytes.newer));
+            counts.put(AllocatedBytes.NAME, line.bytes.count());
         }
         return counts;
     }

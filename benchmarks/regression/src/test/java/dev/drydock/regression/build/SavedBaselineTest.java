@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.drydock.record.files.FileTree;
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.Build;
+import dev.drydock.regression.BuildFiles;
 import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.ComparedBenchmark.Count;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SavedBaselineTest {
     @TempDir
@@ -39,6 +40,10 @@ class SavedBaselineTest {
 
     /** Saves a result of each benchmark, as measured against an older build. */
     private void save(String build, double events, String... benchmarks) throws Exception {
+        save(new Build(build, List.of()), events, benchmarks);
+    }
+
+    private void save(Build build, double events, String... benchmarks) throws Exception {
         ResultFile file = ResultFile.of(repository.folder().resolve("saved.jsonl"));
         for (String name : benchmarks) {
             file.add(new ComparedBenchmark(
@@ -48,12 +53,13 @@ class SavedBaselineTest {
                     Optional.empty(),
                     new TreeMap<>(Map.of("events", new Count(1, events))),
                     "older",
-                    build,
+                    build.name(),
                     1,
                     "2026-01-01T00:00:00Z",
                     "a machine",
                     Optional.empty(),
-                    new TreeMap<>()));
+                    new TreeMap<>(),
+                    new BuildFiles(build).checksum()));
         }
     }
 
@@ -124,9 +130,9 @@ class SavedBaselineTest {
         Path saved = repository.folder().resolve("saved.jsonl");
         Repository.jar(jar, "edited");
         String edited = repository.builds().current().name();
-        save(edited, 2, "Queue.add");
+        save(repository.builds().current(), 2, "Queue.add");
 
-        Repository.jar(jar, "edited", "META-INF/maven/pom.properties");
+        Repository.jar(jar, "edited", "META-INF/maven/pom.properties", "git.properties");
         Build again = repository.builds().current();
         assertThat(again.name()).isNotEqualTo(edited);
         assertThat(repository
@@ -147,8 +153,8 @@ class SavedBaselineTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"plug-in", "page", "hash"})
-    void everyRetryKeepsItsBaselineWhateverRenamesTheBuild(String renamed) throws Exception {
+    @CsvSource({"plug-in, true", "plug-in, false", "page, true", "page, false", "hash, true", "hash, false"})
+    void everyRetryKeepsItsBaselineWhateverRenamesTheBuild(String renamed, boolean cached) throws Exception {
         Path folder = repository.folder();
         Path plugin = folder.resolve("bench.jar");
         Path application = place.resolve("drydock.jar");
@@ -164,9 +170,12 @@ class SavedBaselineTest {
         save(parent, 1, "Queue.add");
         Files.writeString(folder.resolve("saved.html"), "curves");
         repository.commit("slower");
-        save(builds.current().name(), 2, "Queue.add");
+        save(builds.current(), 2, "Queue.add");
 
         for (int retry = 1; retry <= 2; retry++) {
+            if (!cached) {
+                FileTree.remove(place.resolve("kept"));
+            }
             switch (renamed) {
                 case "plug-in" -> Repository.jar(plugin, "slower", "META-INF/maven/" + retry);
                 case "page" -> Files.writeString(folder.resolve("saved.html"), "curves " + retry);
@@ -176,9 +185,10 @@ class SavedBaselineTest {
             Baseline baseline = builds.whenSaving(
                     folder.resolve("saved.jsonl"), builds.baseline("saved.jsonl"), "saved.jsonl", current);
 
-            assertThat(baseline.build().orElseThrow().name()).startsWith(parent);
+            assertThat(baseline.name()).startsWith(parent);
+            assertThat(baseline.build().isPresent()).isEqualTo(cached || !renamed.equals("plug-in"));
             assertThat(baseline.saved()).extracting(ComparedBenchmark::newBuild).containsExactly(parent);
-            save(current.name(), 2, "Queue.add");
+            save(current, 2, "Queue.add");
         }
     }
 

@@ -77,7 +77,7 @@ class BuildComparisonTest {
                 race,
                 shard,
                 DecisionRule.of(0.03, 20),
-                new ComparisonOrigin("old", "new", "a machine"),
+                new ComparisonOrigin("old", "new", "a machine", ""),
                 result -> List.of("because of " + result.benchmark().name()));
         return comparison.run(progress, budget);
     }
@@ -387,7 +387,7 @@ class BuildComparisonTest {
 
         List<Compared> outcomes = run().stream().map(Compared.class::cast).toList();
 
-        assertThat(outcomes.getFirst().changed()).isEqualTo(Map.of("bytes", new Count(0, 100)));
+        assertThat(outcomes.getFirst().changed()).isEqualTo(Map.of("bytes", new Count(0, 100, true)));
         assertThat(outcomes.getFirst().hasWorseCounts()).isTrue();
         assertThat(outcomes.getLast().changed()).isEmpty();
         assertThat(outcomes.getLast().result().counts().get("bytes").before()).isGreaterThan(90);
@@ -412,7 +412,10 @@ class BuildComparisonTest {
     void savedCountsAreComparedWithThoseOfTheNewBuildAlone() {
         race.with("a", SAME).with("b", SAME).with("c", SAME);
         BuildComparison counts = new BuildComparison(
-                race, shard, List.of(saved("a", 100, 7), saved("b", 100, 6)), new ComparisonOrigin("old", "new", ""));
+                race,
+                shard,
+                List.of(saved("a", 100, 7), saved("b", 100, 6)),
+                new ComparisonOrigin("old", "new", "", ""));
 
         List<BenchmarkOutcome> outcomes = counts.run(progress, budget);
 
@@ -433,7 +436,10 @@ class BuildComparisonTest {
 
         assertThat(changesSinceSaved())
                 .containsExactly(
-                        Map.of("bytes", new Count(100, 200)), Map.of(), Map.of("bytes", new Count(100, 50)), Map.of());
+                        Map.of("bytes", new Count(100, 200, true)),
+                        Map.of(),
+                        Map.of("bytes", new Count(100, 50, true)),
+                        Map.of());
     }
 
     @Test
@@ -443,7 +449,7 @@ class BuildComparisonTest {
         assertThat(changesSinceSaved()).containsExactly(Map.of("bytes", new Count(100, 0)));
 
         savedAt = "2026-12-29T10:00:00Z";
-        assertThat(changesSinceSaved()).containsExactly(Map.of("bytes", new Count(100, 200)));
+        assertThat(changesSinceSaved()).containsExactly(Map.of("bytes", new Count(100, 200, true)));
     }
 
     @Test
@@ -457,7 +463,7 @@ class BuildComparisonTest {
                             .toList());
         }
 
-        assertThat(changesSinceSaved()).containsExactly(Map.of(), Map.of(), Map.of("bytes", new Count(100, 204)));
+        assertThat(changesSinceSaved()).containsExactly(Map.of(), Map.of(), Map.of("bytes", new Count(100, 204, true)));
     }
 
     @Test
@@ -482,7 +488,7 @@ class BuildComparisonTest {
         List<ComparedBenchmark> saved = race.benchmarks().stream()
                 .map(each -> saved(each.name(), 100, 7))
                 .toList();
-        return new BuildComparison(race, shard, saved, new ComparisonOrigin("old", "new", ""))
+        return new BuildComparison(race, shard, saved, new ComparisonOrigin("old", "new", "", ""))
                 .run(progress, budget).stream()
                         .<Map<String, Count>>map(outcome -> ((Compared) outcome).changed())
                         .toList();
@@ -493,10 +499,11 @@ class BuildComparisonTest {
         race.with("a", SAME).with("c", SAME);
         List<ComparedBenchmark> saved = List.of(saved("a", 100, 7), saved("b", 100, 7));
 
-        assertThat(new BuildComparison(race, shard, saved, new ComparisonOrigin("old", "new", "Xeon, JDK 21.0.9"))
+        assertThat(new BuildComparison(race, shard, saved, new ComparisonOrigin("old", "new", "Xeon, JDK 21.0.9", ""))
                         .notes())
                 .containsExactly("no saved counts: c", "saved, but removed or not selected: b");
-        assertThat(new BuildComparison(race, shard, saved, new ComparisonOrigin("old", "new", "EPYC, JDK 25")).notes())
+        assertThat(new BuildComparison(race, shard, saved, new ComparisonOrigin("old", "new", "EPYC, JDK 25", ""))
+                        .notes())
                 .anyMatch(note -> note.contains("another version of Java"));
     }
 
@@ -513,6 +520,7 @@ class BuildComparisonTest {
                 savedAt,
                 "EPYC, JDK 21.0.4",
                 Optional.empty(),
-                new TreeMap<>());
+                new TreeMap<>(),
+                "");
     }
 }

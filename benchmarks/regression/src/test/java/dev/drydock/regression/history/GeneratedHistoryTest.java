@@ -138,6 +138,35 @@ class GeneratedHistoryTest {
         assertThat(curve.steps()).extracting(step -> curve.since(step).build()).containsExactly("10");
     }
 
+    /** Bursts come and go, so that some results are exact. The history is read after every result. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void bytesChangeWhereTheirComparisonsWouldSaySo(int seed) throws IOException {
+        random = new Random(seed);
+        List<String> expected = new ArrayList<>();
+        for (int build = 1; build <= 12; build++) {
+            boolean mean = seed % 3 == 0 || random.nextBoolean();
+            boolean rises = random.nextInt(4) == 0;
+            truth.add(truth.getLast() * (!rises ? 1 : mean ? 1.3 : 1.02));
+            double noise = mean ? 0.01 : 1e-9;
+            addBytes(
+                    build - 1,
+                    build,
+                    1000 * truth.get(build - 1) * random.nextDouble(1 - noise, 1 + noise),
+                    1000 * truth.get(build) * random.nextDouble(1 - noise, 1 + noise),
+                    21);
+            lines.add(lines.removeLast().replace("},", ",\"mean\":" + mean + "},"));
+            if (rises) {
+                expected.add(String.valueOf(build));
+            }
+
+            Curve curve = curve();
+            assertThat(curve.steps().stream().map(step -> curve.since(step).build()))
+                    .as(() -> String.join("\n", lines))
+                    .containsExactlyElementsOf(expected);
+        }
+    }
+
     /** However short the history of mean bytes is, and whatever its noise has shown. */
     @ParameterizedTest
     @MethodSource("seeds")
@@ -171,8 +200,9 @@ class GeneratedHistoryTest {
             double[] bytes = truth.stream().mapToDouble(each -> 100_000 * each).toArray();
             assertThat(curve().steps().stream().map(Step::at).toList())
                     .as(() -> String.join("\n", lines))
-                    .isEqualTo(
-                            CountSteps.of(bytes, 0.005).stream().map(Step::at).toList());
+                    .isEqualTo(CountSteps.of(bytes, any -> 0.005).stream()
+                            .map(Step::at)
+                            .toList());
         }
     }
 
@@ -286,7 +316,8 @@ class GeneratedHistoryTest {
                 "2026-05-03T10:00:00Z",
                 "",
                 Optional.empty(),
-                new TreeMap<>()));
+                new TreeMap<>(),
+                ""));
     }
 
     private Curve curve() throws IOException {

@@ -443,6 +443,37 @@ class ResultHistoryTest {
         }
     }
 
+    /** Steps as small as the noise, which may be missed or blamed on a neighbour. */
+    @Test
+    @Tag("simulation")
+    void noFurtherResultOfANoisyHistoryHidesASlowdown() {
+        Random random = new Random(9);
+        int found = 0;
+        for (int run = 0; run < 300; run++) {
+            double noise = random.nextDouble(0.01, 0.04);
+            double[] times = {};
+            double level = 1;
+            long shown = 0;
+            for (int step = 0; step < 5; step++) {
+                for (int left = 3 + random.nextInt(20); left > 0; left--) {
+                    times = Arrays.copyOf(times, times.length + 1);
+                    times[times.length - 1] = level * (1 + noise * random.nextGaussian());
+                    long slowdowns = NoisySteps.ofTimes(times, MARGIN).stream()
+                            .filter(each -> each.change() > 0)
+                            .count();
+
+                    assertThat(slowdowns)
+                            .as("run %d, result %d", run, times.length)
+                            .isGreaterThanOrEqualTo(shown);
+                    shown = slowdowns;
+                }
+                level *= 1.04 + random.nextDouble(random.nextBoolean() ? 0.1 : 0.5);
+            }
+            found += (int) shown;
+        }
+        assertThat(found).isBetween(900, 1_200);
+    }
+
     @Test
     @Tag("simulation")
     void aFurtherRiseOfAnyCountAddsARegression() {
@@ -464,7 +495,7 @@ class ResultHistoryTest {
     }
 
     private static long rises(double[] counts) {
-        return CountSteps.of(counts, 0).stream()
+        return CountSteps.of(counts, any -> 0).stream()
                 .filter(step -> step.after() > step.before())
                 .count();
     }
@@ -528,7 +559,8 @@ class ResultHistoryTest {
                 "2026-05-03T10:00:00Z",
                 "",
                 Optional.empty(),
-                new TreeMap<>())));
+                new TreeMap<>(),
+                "")));
     }
 
     private Path write() throws IOException {

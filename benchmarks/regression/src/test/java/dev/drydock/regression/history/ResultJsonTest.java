@@ -38,14 +38,15 @@ class ResultJsonTest {
                 BuildVerdict.OTHER_WORK,
                 Optional.empty(),
                 Optional.empty(),
-                new TreeMap<>(Map.of("events", new Count(169_607, 177_887))),
+                new TreeMap<>(Map.of("events", new Count(169_607, 177_887), "bytes", new Count(9, 8, true))),
                 "a.jar",
                 "b.jar",
                 2,
                 "2026-05-03T10:00:00Z",
                 "two cores",
                 Optional.empty(),
-                new TreeMap<>());
+                new TreeMap<>(),
+                "0a1b2c3d");
         assertThat(ResultJson.read(ResultJson.write(counted))).isEqualTo(counted);
     }
 
@@ -89,6 +90,7 @@ class ResultJsonTest {
                 "2026-05-03T10:00:00Z",
                 "two cores",
                 Optional.empty(),
-                new TreeMap<>());
+                new TreeMap<>(),
+                "");
     }
 }

@@ -5,6 +5,7 @@ import dev.drydock.cli.terminal.Interruption;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.text.ListText;
 import dev.drydock.regression.Build;
+import dev.drydock.regression.BuildFiles;
 import dev.drydock.regression.build.Baseline;
 import dev.drydock.regression.build.Builds;
 import dev.drydock.regression.comparison.BuildComparison;
@@ -103,12 +104,13 @@ final class BenchSession {
     private BuildComparison comparison(
             BenchSubject.Started started, Baseline baseline, Build after, DecisionRule rule) {
         String machine = BenchMachine.name(started.java());
+        String files = new BuildFiles(after).checksum();
         if (baseline.build().isEmpty()) {
             return new BuildComparison(
                     started.race(),
                     answers.shard(),
                     baseline.saved(),
-                    new ComparisonOrigin(baseline.name(), after.name(), machine));
+                    new ComparisonOrigin(baseline.name(), after.name(), machine, files));
         }
         Build before = baseline.build().get();
         Reasons reasons = new Reasons(before, after, started.profiled());
@@ -116,7 +118,7 @@ final class BenchSession {
                 started.race(),
                 answers.shard(),
                 rule,
-                new ComparisonOrigin(before.name(), after.name(), machine),
+                new ComparisonOrigin(before.name(), after.name(), machine, files),
                 result -> answers.withProfile() ? reasons.of(result) : List.of());
     }
 

@@ -187,6 +187,7 @@ public class BenchHistoryTest {
                 String.format("2026-05-%02dT10:00:00Z", 1 + build % 28),
                 "",
                 Optional.empty(),
-                new TreeMap<>()));
+                new TreeMap<>(),
+                ""));
     }
 }

@@ -62,7 +62,8 @@ class BenchTextTest {
                 "",
                 "",
                 Optional.empty(),
-                new TreeMap<>());
+                new TreeMap<>(),
+                "");
     }
 
     private static Compared compared(Benchmark benchmark, Change time) {
@@ -109,7 +110,8 @@ class BenchTextTest {
                 "",
                 "",
                 Optional.empty(),
-                new TreeMap<>(Map.of("p99", change(BuildVerdict.NOT_CHECKED, 0, 0, 0, 0, 0))));
+                new TreeMap<>(Map.of("p99", change(BuildVerdict.NOT_CHECKED, 0, 0, 0, 0, 0))),
+                "");
         List<BenchmarkOutcome> outcomes =
                 List.of(new Compared(result, NONE, 6, Optional.empty(), List.of(), 9.5, false));
         BenchLabels labels = new BenchLabels(List.of(result.benchmark()));
@@ -182,7 +184,8 @@ class BenchTextTest {
                         "",
                         "",
                         Optional.of(same).filter(any -> parts.isEmpty()),
-                        new TreeMap<>(parts)),
+                        new TreeMap<>(parts),
+                        ""),
                 NONE,
                 12,
                 Optional.empty(),

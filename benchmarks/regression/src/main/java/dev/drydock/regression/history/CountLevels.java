@@ -1,0 +1,147 @@
+package dev.drydock.regression.history;
+
+import dev.drydock.regression.AllocatedBytes;
+import dev.drydock.regression.Benchmark;
+import dev.drydock.regression.ComparedBenchmark.Count;
+import dev.drydock.regression.history.Curve.Point;
+import dev.drydock.stats.Samples;
+import dev.drydock.stats.Steps;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/**
+ * Converts the counts of a benchmark to a common scale, on which a change of environment is no step. An older build that
+ * was not measured itself starts a new scale.
+ */
+final class CountLevels implements Levels {
+    /** Noise in a count reaches this many times its upper quartile. */
+    private static final int NOISE_QUARTILES = 4;
+
+    /** Even mean bytes vary by less than this share. */
+    private static final double MOST_NOISE = 0.25;
+
+    private final Benchmark benchmark;
+    private final String name;
+    private final List<Counted> counts = new ArrayList<>();
+    private final Map<String, Level> levels = new HashMap<>();
+    private final Map<String, List<Level>> scales = new LinkedHashMap<>();
+
+    /**
+     * A count on a scale.
+     *
+     * @param measured the count from which it was scaled
+     * @param tolerance relative change that may be chance
+     */
+    private record Level(String reference, Point point, double measured, double tolerance) {}
+
+    private record Counted(String oldBuild, String newBuild, String at, int jdk, Count count) {}
+
+    CountLevels(Benchmark benchmark, String name) {
+        this.benchmark = benchmark;
+        this.name = name;
+    }
+
+    /** Adds a result. */
+    void add(String oldBuild, String newBuild, String at, int jdk, Count count) {
+        counts.add(new Counted(oldBuild, newBuild, at, jdk, count));
+    }
+
+    @Override
+    public List<Curve> curves(String quantity, double margin) {
+        double noise = noiseOfChain();
+        counts.forEach(result -> place(result, noise));
+        return scales.values().stream()
+                .map(scale -> new Curve(
+                        benchmark,
+                        quantity,
+                        scale.getFirst().reference,
+                        scale.stream().map(Level::point).toList(),
+                        CountSteps.of(
+                                scale.stream()
+                                        .mapToDouble(each -> each.point.value())
+                                        .toArray(),
+                                at -> scale.get(at).tolerance),
+                        false))
+                .toList();
+    }
+
+    /**
+     * Returns the largest share that is noise, for files that do not mark their means. Noise shows both within results and
+     * between them, unlike a real change. Only falls count within results, and rises at the end not at all, so that regressions are no evidence of noise.
+     */
+    private double noiseOfChain() {
+        int until = counts.size();
+        while (until > 0
+                && counts.get(until - 1).count.after()
+                        > counts.get(until - 1).count.before()) {
+            until--;
+        }
+        int[] links = IntStream.range(0, until).filter(this::isLink).toArray();
+        if (links.length < Steps.SHORTEST) {
+            return 0;
+        }
+        Samples between =
+                Samples.of(Arrays.stream(links).mapToDouble(this::disagreement).toArray());
+        Samples falls = Samples.of(Arrays.stream(links)
+                .mapToObj(i -> counts.get(i).count)
+                .mapToDouble(count -> apart(count.before(), Math.min(count.before(), count.after())))
+                .toArray());
+        // Only about half of the results fall, so their upper quartile understates the noise.
+        double within = NOISE_QUARTILES * falls.quantile(0.75);
+        return Math.min(MOST_NOISE, NOISE_QUARTILES * Math.min(between.quantile(0.75), within));
+    }
+
+    /** Returns true if a result measures the newer build of the previous one again, on the same JDK, and both seem exact. */
+    private boolean isLink(int i) {
+        return i > 0
+                && counts.get(i).oldBuild.equals(counts.get(i - 1).newBuild)
+                && counts.get(i).jdk == counts.get(i - 1).jdk
+                && !counts.get(i).count.mean()
+                && !counts.get(i - 1).count.mean();
+    }
+
+    private double disagreement(int link) {
+        return apart(counts.get(link - 1).count.after(), counts.get(link).count.before());
+    }
+
+    private static double apart(double one, double other) {
+        return one == other ? 0 : Math.abs(one - other) / Math.max(Math.abs(one), Math.abs(other));
+    }
+
+    /**
+     * Places a count. The first older build of a scale is a point too. If two measurements of a build differ only by noise,
+     * the earlier is used, because the noise would otherwise pass for a change of environment, and add up.
+     */
+    private void place(Counted result, double noise) {
+        Count count = result.count;
+        double tolerance = name.equals(AllocatedBytes.NAME) ? AllocatedBytes.margin(benchmark, count) : 0;
+        if (!levels.containsKey(result.oldBuild)) {
+            add(new Level(result.oldBuild, new Point(result.oldBuild, "", count.before()), count.before(), tolerance));
+        }
+        Level old = levels.get(result.oldBuild);
+        boolean changed = CountSteps.isStep(old.measured, count.before(), tolerance)
+                && apart(old.measured, count.before()) >= noise;
+        double before = changed ? count.before() : old.measured;
+        double drawn = old.point.value();
+        double value = count.after();
+        if (CountSteps.isStep(drawn, before, tolerance)) {
+            // The environment changed the older build's count, so only the ratio is comparable, or near 0 the
+            // difference.
+            value = CountSteps.isStep(0, Math.min(drawn, before), tolerance)
+                    ? drawn * count.after() / before
+                    : Math.max(0, drawn + count.after() - before);
+        }
+        add(new Level(old.reference, new Point(result.newBuild, result.at, value), count.after(), tolerance));
+    }
+
+    /** Adds a point. Its build stays on its first scale. */
+    private void add(Level level) {
+        scales.computeIfAbsent(level.reference, reference -> new ArrayList<>()).add(level);
+        levels.merge(level.point.build(), level, (was, now) -> was.reference.equals(now.reference) ? now : was);
+    }
+}

@@ -1,0 +1,144 @@
+package dev.drydock.regression.history;
+
+import dev.drydock.regression.Benchmark;
+import dev.drydock.regression.BuildVerdict;
+import dev.drydock.regression.ComparedBenchmark.Change;
+import dev.drydock.regression.history.Curve.Point;
+import dev.drydock.stats.Samples;
+import dev.drydock.stats.Steps;
+import dev.drydock.stats.Steps.Step;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * Converts the times of a benchmark to a common scale. An older build that was not measured itself starts a new scale.
+ *
+ * <p>Each pair of builds has one time: its last clear result, or else its last, in the place of its first. A build's
+ * level is that of its baseline times the measured change, unless that is noise, which would add up in a chain. A result
+ * that cannot tell its build from the previous one is doubtful, and the search for steps believes its neighbours
+ * instead, unless {@link Steps#SHORTEST} results in a row support it.
+ */
+final class TimeLevels implements Levels {
+    private final Benchmark benchmark;
+    private final Map<String, Level> levels = new HashMap<>();
+    private final Map<String, List<Level>> scales = new LinkedHashMap<>();
+    private final Map<List<String>, Timed> times = new LinkedHashMap<>();
+
+    /**
+     * A result on a scale.
+     *
+     * @param searched the point's value without the doubtful changes of its baselines
+     * @param drawn the baseline for the points of later builds
+     * @param firm the baseline for their searched values
+     */
+    private record Level(String reference, Point point, double searched, double drawn, double firm, boolean doubtful) {
+        private static Level of(String reference, Point point) {
+            return new Level(reference, point, point.value(), point.value(), point.value(), false);
+        }
+    }
+
+    private record Timed(String at, Change time) {
+        Timed then(Timed next) {
+            boolean worse = next.time.verdict() == BuildVerdict.UNCLEAR && time.verdict() != BuildVerdict.UNCLEAR;
+            return worse ? this : new Timed(at, next.time);
+        }
+    }
+
+    TimeLevels(Benchmark benchmark) {
+        this.benchmark = benchmark;
+    }
+
+    /** Adds a change of time. */
+    void add(String oldBuild, String newBuild, String at, Change time) {
+        times.merge(List.of(oldBuild, newBuild), new Timed(at, time), Timed::then);
+    }
+
+    private void place(String oldBuild, String newBuild, Timed result, double margin) {
+        Level old = levels.computeIfAbsent(oldBuild, build -> Level.of(build, new Point(build, "", 1)));
+        List<Level> scale = scales.getOrDefault(old.reference, List.of(old));
+        old = old.doubtful ? settle(old, scale, margin) : old;
+        levels.put(oldBuild, old);
+        double previous = scale.getLast().firm;
+        double expected = previous / old.firm - 1;
+        Change time = result.time;
+        double ratio = 1 + time.value();
+        boolean decided = time.verdict() == BuildVerdict.SLOWER || time.verdict() == BuildVerdict.FASTER;
+        boolean chance = !decided && (time.pairs().size() == 1 || (time.low() <= expected && expected <= time.high()));
+        boolean noise = chance && time.verdict() == BuildVerdict.NO_DIFFERENCE;
+        boolean doubtful = chance && !noise;
+        double kept = decided || (Math.abs(time.value()) > margin && !noise) ? ratio : 1;
+        double firm = doubtful ? previous : old.firm * kept;
+        Point point = new Point(newBuild, result.at, old.drawn * ratio);
+        add(new Level(old.reference, point, old.firm * ratio, old.drawn * kept, firm, doubtful));
+    }
+
+    /** Moves a doubtful level into the range of the results around it, before any other result depends on it. */
+    private Level settle(Level old, List<Level> scale, double margin) {
+        int at = scale.lastIndexOf(old);
+        int until = Math.min(at + Steps.SHORTEST, scale.size());
+        var range = scale.subList(Math.max(0, until - Steps.SHORTEST), until).stream()
+                .collect(Collectors.summarizingDouble(Level::searched));
+        double nearest = Math.clamp(old.firm, range.getMin(), range.getMax());
+        double firm = until >= Steps.SHORTEST && Math.abs(nearest / old.firm - 1) > margin ? nearest : old.firm;
+        scale.set(at, new Level(old.reference, old.point, old.searched, old.drawn, firm, true));
+        return new Level(old.reference, old.point, old.searched, old.drawn, firm, false);
+    }
+
+    /**
+     * Returns the values to search for steps. Doubtful ones leave the range of their neighbours only as far as {@link
+     * Steps#SHORTEST} in a row do.
+     */
+    private static double[] searched(List<Level> scale) {
+        double[] values = scale.stream().mapToDouble(Level::searched).toArray();
+        int last = 0;
+        for (int next = 1; next < values.length; next++) {
+            if (!scale.get(next).doubtful) {
+                double low = Math.min(values[last], values[next]);
+                double high = Math.max(values[last], values[next]);
+                for (int i = last + 1; i + Steps.SHORTEST <= next; i++) {
+                    Samples row = Samples.of(Arrays.copyOfRange(values, i, i + Steps.SHORTEST));
+                    low = Math.min(low, row.max());
+                    high = Math.max(high, row.min());
+                }
+                for (int i = last + 1; i < next; i++) {
+                    values[i] = Math.clamp(values[i], low, high);
+                }
+                last = next;
+            }
+        }
+        return values;
+    }
+
+    /** Adds a point. Its build stays on its first scale, and a doubtful level replaces no other. */
+    private void add(Level level) {
+        scales.computeIfAbsent(level.reference, reference -> new ArrayList<>()).add(level);
+        String build = level.point.build();
+        levels.merge(build, level, (was, now) -> !now.doubtful && was.reference.equals(now.reference) ? now : was);
+    }
+
+    @Override
+    public List<Curve> curves(String quantity, double margin) {
+        times.forEach((builds, result) -> place(builds.getFirst(), builds.getLast(), result, margin));
+        return scales.values().stream()
+                .map(scale -> curve(quantity, scale, margin))
+                .toList();
+    }
+
+    private Curve curve(String quantity, List<Level> scale, double margin) {
+        double[] values = searched(scale);
+        List<Step> steps = NoisySteps.ofTimes(values, margin);
+        boolean unclear = scale.stream().anyMatch(each -> Math.abs(each.point.value() / each.searched - 1) > margin);
+        return new Curve(
+                benchmark,
+                quantity,
+                scale.getFirst().reference,
+                scale.stream().map(Level::point).toList(),
+                steps,
+                unclear || Steps.mayHide(values, steps, margin));
+    }
+}
