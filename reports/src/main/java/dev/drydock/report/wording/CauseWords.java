@@ -13,6 +13,17 @@ import java.util.stream.Stream;
 public final class CauseWords {
     private final boolean severalOwners;
 
+    private record Repetition(String fate, String cases) {
+        static Repetition of(CauseSummary cause) {
+            if (!cause.of().noun().equals("message")) {
+                return new Repetition("resent", "resends");
+            }
+            return cause.measure().endsWith(QueueMeasures.DUPLICATES)
+                    ? new Repetition("reprocessed", "duplicates")
+                    : new Repetition("redelivered", "redeliveries");
+        }
+    }
+
     /** Creates the words for a run. */
     public CauseWords(RunRecord run) {
         this.severalOwners = run.variants().stream()
@@ -51,23 +62,17 @@ public final class CauseWords {
         return switch (cause.fate()) {
             case FAILED -> "failed";
             case UNANSWERED -> message ? "never handled" : "never answered";
-            case REPEATED ->
-                !message
-                        ? "resent"
-                        : cause.measure().endsWith(QueueMeasures.DUPLICATES) ? "reprocessed" : "redelivered";
+            case REPEATED -> Repetition.of(cause).fate;
             case HAPPENED -> "";
         };
     }
 
     /** Returns words such as {@code failures from this cause}, or the title if it is neither a loss nor a repetition. */
     public static String cases(CauseSummary cause) {
-        String repetitions = !cause.of().noun().equals("message")
-                ? "resends"
-                : cause.measure().endsWith(QueueMeasures.DUPLICATES) ? "duplicates" : "redeliveries";
         return switch (cause.fate()) {
             case FAILED -> "failures from this cause";
             case UNANSWERED -> "losses from this cause";
-            case REPEATED -> repetitions + " from this cause";
+            case REPEATED -> Repetition.of(cause).cases + " from this cause";
             case HAPPENED -> cause.cause().title();
         };
     }
