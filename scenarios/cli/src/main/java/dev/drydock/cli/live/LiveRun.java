@@ -11,7 +11,6 @@ import dev.drydock.live.conduct.ProcessErrorException;
 import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.fleet.ProcessFleet;
 import dev.drydock.protocol.EnvironmentException;
-import dev.drydock.protocol.InputException;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.RunRecord;
@@ -68,20 +67,9 @@ record LiveRun(
     /** Runs everything and returns the exit status. */
     int run() {
         Loaded loaded = sides.live().loaded();
-        if (loaded.variants().stream()
-                .anyMatch(variant ->
-                        !variant.scenario().live().equals(loaded.scenario().live()))) {
-            throw new InputException("all variants of a live run must have the same container limits: remove"
-                    + " live from the sweep, and start a separate run for each value");
-        }
-        if (loaded.variants().getFirst().scenario().measure().warmupNanos().isEmpty()) {
-            throw new InputException("live runs do not support measure.warmup: auto; set a time, such as 10s");
-        }
         LiveMonitor monitor = new LiveMonitor(new MonitorFiles(place.home()), sides.live(), file, results::note);
         LiveTrials live = new LiveTrials(this::open, options.live(loaded.scenario(), system), monitor, results::note);
-        loaded.variants()
-                .forEach(variant ->
-                        live.require(variant.scenario().trial(sides.live().protocols())));
+        live.require(loaded, sides.live().protocols());
         try {
             return run(live, monitor);
         } catch (FleetException | IllegalStateException e) {
@@ -147,14 +135,12 @@ record LiveRun(
         return Exit.of(record);
     }
 
-    private RunRecord withRemarks(RunRecord record, HostMeasurements seen) {
+    private static RunRecord withRemarks(RunRecord record, HostMeasurements seen) {
         RunRecord remarked = record.noting(seen.notes()).under(seen.circumstances());
         for (String warning : seen.warnings()) {
             remarked = remarked.warning(warning);
         }
-        return sides.live().loaded().scenario().measure().precision().isAsked()
-                ? remarked.warning("Live runs ignore measure.precision. Set the number of live trials with --trials.")
-                : remarked;
+        return remarked;
     }
 
     /** Runs the trials. Returns a failure of the machine or of Docker if it came after some had finished. */

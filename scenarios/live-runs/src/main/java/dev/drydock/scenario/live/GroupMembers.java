@@ -15,8 +15,6 @@ import dev.drydock.sim.cluster.ClusterSpec;
 import dev.drydock.sim.cluster.GroupSpec;
 import dev.drydock.sim.cluster.ProtocolSpec;
 import dev.drydock.sim.fault.FaultPlan;
-import dev.drydock.sim.fault.FaultSpec;
-import dev.drydock.sim.fault.FaultTraits;
 import dev.drydock.sim.network.Endpoints;
 import dev.drydock.sim.network.NetworkSpec;
 import dev.drydock.sim.node.ClockSpec;
@@ -31,7 +29,6 @@ import java.util.TreeMap;
 
 /** The nodes of a consensus group as processes. */
 final class GroupMembers {
-    private final Quantiles quantiles = new Quantiles();
 
     private final ClusterSpec spec;
     private final Member.Limits limits;
@@ -43,45 +40,6 @@ final class GroupMembers {
         this.limits = limits;
         this.trace = trace;
         this.random = random;
-        require();
-    }
-
-    private void require() {
-        if (spec.group().shards().isPresent()) {
-            throw new InputException(
-                    "live runs do not support shards: remove nodes.group.shards, or simulate them with drydock run");
-        }
-        if (spec.group().hasGuests()) {
-            throw new InputException("live runs do not support libraries and programs, such as "
-                    + spec.group().protocol().provider().name() + ": simulate them with drydock run");
-        }
-        if (spec.group().containers().isPresent()) {
-            throw new InputException("live runs do not support groups in containers of an orchestrator:"
-                    + " remove nodes.group.containers");
-        }
-        if (spec.network().bitsPerSecond().isPresent()) {
-            throw new InputException(
-                    "live runs do not support network.bandwidth, the bandwidth of a whole node: set that of"
-                            + " network.links instead");
-        }
-        if (spec.cpu().stateMachineTakesTime()) {
-            throw new InputException("live runs do not support times of the state machine: remove perApply,"
-                    + " perSnapshot, perRestore and snapshotBandwidth from nodes.cpu");
-        }
-        if (!spec.disk().groupCommit()) {
-            throw new InputException(
-                    "live nodes always sync all appends that wait together: remove nodes.disk.groupCommit");
-        }
-        for (FaultSpec fault : spec.faults()) {
-            for (FaultTraits traits : FaultTraits.of(fault)) {
-                traits.liveRefusal().ifPresent(refusal -> {
-                    throw new InputException("live runs do not support " + refusal.problem() + ": " + refusal.remedy());
-                });
-            }
-        }
-        if (!spec.group().down().isEmpty()) {
-            throw new InputException("live runs do not support nodes that are never started: remove nodes.group.down");
-        }
     }
 
     /** Names of the nodes, in the order of their numbers. */
@@ -171,7 +129,7 @@ final class GroupMembers {
         for (NodeId peer : spec.group().nodes()) {
             if (!peer.equals(node)) {
                 Endpoints.Way way = endpoints.way(node.number() - 1, peer.number() - 1, network);
-                links.put(peer.number(), quantiles.link(way, network, network.duplicate()));
+                links.put(peer.number(), Quantiles.link(way, network, network.duplicate()));
             }
         }
         return links;

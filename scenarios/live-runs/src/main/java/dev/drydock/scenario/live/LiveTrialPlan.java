@@ -15,7 +15,6 @@ import dev.drydock.live.outcome.TrialData.Attempted;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.LoadBounds;
 import dev.drydock.live.plan.Security;
-import dev.drydock.live.plan.ServerPart;
 import dev.drydock.live.process.LiveEvent;
 import dev.drydock.live.proxy.ProxySystem;
 import dev.drydock.live.system.StoreSystem;
@@ -31,7 +30,6 @@ import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.random.RandomStreams;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.workload.ArrivalSpec;
-import dev.drydock.trial.PartSpec;
 import dev.drydock.trial.TrialSpec;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -41,6 +39,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The processes, load and faults of one trial as a live run. The load is the one that the simulator draws for the same
@@ -66,11 +65,7 @@ final class LiveTrialPlan {
         this.spec = spec;
         this.seed = seed;
         this.options = options;
-        for (PartSpec<?> part : spec.parts()) {
-            part.kind().whyNotLive().ifPresent(why -> {
-                throw new InputException(why);
-            });
-        }
+        KeyRefusals.check(spec);
 
         RandomStream random = new RandomStream(seed);
         this.group =
@@ -104,9 +99,6 @@ final class LiveTrialPlan {
                         + " service: add one, or remove --system");
             }
         });
-        if (measure().untilLeader()) {
-            throw new InputException("live runs do not support measure.until: remove it");
-        }
     }
 
     private StoreMembers store(StoreSystem system) {
@@ -263,29 +255,12 @@ final class LiveTrialPlan {
         return warnings;
     }
 
-    /** Sentences about processors and containers that differ from the simulated ones. */
+    /** Sentences about keys that do not act as in the simulation. */
     List<String> warnings() {
-        List<String> warnings =
-                new ArrayList<>(containers.map(ContainerMembers::warnings).orElse(List.of()));
-        if (spec.cluster()
-                .filter(cluster -> cluster.disk().capacityBytes().isPresent())
-                .isPresent()) {
-            warnings.add(
-                    "Live runs ignore nodes.disk.capacity, so no disk filled up. To test a full disk, use the fault fullDisk.");
-        }
-        if ((store.isPresent() || registry.isPresent()) && !measure().startsRunning()) {
-            warnings.add(
-                    "The real nodes elected a leader before the load began, but simulated ones start cold. To compare"
-                            + " them, set measure.start to running.");
-        }
-        if (options.manner() == ServerPart.Manner.SPIN
-                && options.limits().processors() > 0
-                && !options.cores().isEmpty()
-                && !services.stream().allMatch(ServiceMembers::isInContainers)) {
-            warnings.add(
-                    "The servers compute within the limit of --cpus or live.cpu, which the simulation does not have; to limit both, use servers.containers with a cpuLimit.");
-        }
-        return warnings;
+        return Stream.concat(
+                        containers.stream().flatMap(each -> each.warnings().stream()),
+                        KeyWarnings.of(spec, options, store.isPresent() || registry.isPresent()).stream())
+                .toList();
     }
 
     /** Duration of the load: as planned, unless the run was stopped. */

@@ -22,6 +22,9 @@ import dev.drydock.record.LiveRecord;
 import dev.drydock.record.Operation;
 import dev.drydock.record.TrialOutcome;
 import dev.drydock.record.Verdict;
+import dev.drydock.scenario.Protocols;
+import dev.drydock.scenario.Variant;
+import dev.drydock.scenario.load.ScenarioLoader.Loaded;
 import dev.drydock.scenario.run.TrialRunner;
 import dev.drydock.trial.TrialSpec;
 import java.util.ArrayList;
@@ -62,15 +65,19 @@ public final class LiveTrials implements TrialRunner {
     }
 
     /**
-     * Checks that live runs support such trials.
+     * Checks that live runs support all variants of a scenario, and notes the warnings that concern no single trial.
      *
      * @throws InputException if they do not
      * @throws FleetException if a program that they need is not installed
      */
-    public void require(TrialSpec spec) {
-        LiveTrialPlan plan = new LiveTrialPlan(spec, 0, options);
-        plan.requirePlannable();
-        plan.programs();
+    public void require(Loaded loaded, Protocols protocols) {
+        KeyRefusals.check(loaded);
+        for (Variant variant : loaded.variants()) {
+            LiveTrialPlan plan = new LiveTrialPlan(variant.scenario().trial(protocols), 0, options);
+            plan.requirePlannable();
+            plan.programs();
+            seen.warned(KeyWarnings.of(variant.scenario()));
+        }
     }
 
     /**

@@ -7,24 +7,27 @@ import dev.drydock.sim.network.NetworkSpec;
 import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.random.RandomStream;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Converts distributions of the simulator to quantile tables, the form that processes read. */
 final class Quantiles {
     private static final int SAMPLES = 100_000;
     private static final int STEPS = 1_000;
 
-    /** Most links have the same distributions, and a table takes milliseconds. */
-    private final Map<List<Object>, Delays> ways = new HashMap<>();
+    /** A table takes milliseconds, and most links and servers of all trials have the same few distributions. */
+    private static final Map<List<Object>, Delays> SUMS = new ConcurrentHashMap<>();
 
-    private final Map<Distribution, Delays> held = new HashMap<>();
+    private static final Map<Distribution, Delays> HELD = new ConcurrentHashMap<>();
+
+    private Quantiles() {}
 
     /** Returns everything that the network does to the messages on one way. */
-    LinkPlan link(Endpoints.Way way, NetworkSpec network, double duplicate) {
+    static LinkPlan link(Endpoints.Way way, NetworkSpec network, double duplicate) {
         return new LinkPlan(
-                ofWay(way),
+                ofSum(way.oneWay(), way.jitter()),
                 way.loss(),
                 duplicate,
                 network.reorder(),
@@ -34,22 +37,19 @@ final class Quantiles {
                 network.connections());
     }
 
-    /** Delays of messages on one way: its latency plus its jitter. */
-    private Delays ofWay(Endpoints.Way way) {
-        return ways.computeIfAbsent(
-                List.of(way.oneWay(), way.jitter()),
-                key -> table(samples(way.oneWay(), way.jitter().orElse(null))));
-    }
-
     /** The quantiles of a distribution, from enough samples to be accurate up to p99.9. */
     static Delays of(Distribution distribution) {
-        long[] samples = samples(distribution, null);
-        return table(samples);
+        return ofSum(distribution, Optional.empty());
+    }
+
+    private static Delays ofSum(Distribution distribution, Optional<Distribution> more) {
+        return SUMS.computeIfAbsent(
+                List.of(distribution, more), key -> table(samples(distribution, more.orElse(null))));
     }
 
     /** Delays of reordered messages: up to several further latencies, as in the simulated network. */
-    private Delays held(Distribution latency) {
-        return held.computeIfAbsent(latency, Quantiles::drawHeld);
+    private static Delays held(Distribution latency) {
+        return HELD.computeIfAbsent(latency, Quantiles::drawHeld);
     }
 
     private static Delays drawHeld(Distribution latency) {

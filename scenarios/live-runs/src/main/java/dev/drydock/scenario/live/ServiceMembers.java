@@ -23,7 +23,6 @@ import dev.drydock.live.plan.ServerPart;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.balance.Policy.Hears;
 import dev.drydock.record.course.Window;
-import dev.drydock.scenario.library.GrpcProvider;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.measure.MeasureSpec;
 import dev.drydock.sim.random.RandomStream;
@@ -78,7 +77,6 @@ final class ServiceMembers {
         this.limits = options.limits();
         this.manner = isInContainers() ? ServerPart.Manner.METERED : options.manner();
         this.zones = new Zones(spec);
-        require();
         this.specs = isInContainers()
                 ? containers.orElseThrow().servers(spec)
                 : spec.servers().servers();
@@ -111,49 +109,6 @@ final class ServiceMembers {
         this.load = spec.traffic()
                 .map(any ->
                         new ServiceLoad(proxy.isPresent() ? spec.withWorkPer(WorkPer.REQUEST) : spec, measure, seed));
-    }
-
-    private void require() {
-        if (spec.fanOut().isPresent()) {
-            throw new InputException("live runs do not support requests to several servers: remove " + spec.key()
-                    + ".fanOut, or let another service call " + spec.name() + " with a fanOut");
-        }
-        if (spec.calls().toGroup() && registry.isPresent()) {
-            throw new InputException(
-                    "live runs do not support calls to a group that is also the registry: remove balancer.discovery, or the call from "
-                            + spec.name());
-        }
-        if (spec.balancer().policies().stream().anyMatch(policy -> policy.provider() instanceof GrpcProvider)) {
-            throw new InputException("live runs do not support the policy grpc-java, which runs only in virtual time;"
-                    + " simulate " + spec.name() + " with drydock run");
-        }
-        if (spec.broker().isPresent()) {
-            throw new InputException("live runs do not support queues, and " + spec.name() + " uses "
-                    + spec.broker().get().system() + "; simulate it with drydock run");
-        }
-        if (spec.servers().keepAliveTimeoutNanos().isPresent()) {
-            throw new InputException("live runs do not support servers.keepAliveTimeout: remove it from " + spec.name()
-                    + ", or simulate it with drydock run");
-        }
-
-        if (spec.servers().servers().stream()
-                .map(ServerSpec::changes)
-                .anyMatch(changes ->
-                        changes.noise().isPresent() || changes.pauses().isPresent())) {
-            throw new InputException(
-                    "live runs do not support noise and pauses of servers: remove them from " + spec.name());
-        }
-        if (spec.balancer().signals().idleReports().choices() > 1) {
-            throw new InputException(
-                    "live runs do not support choices of idle servers, which notify one random balancer: remove them"
-                            + " from " + spec.name());
-        }
-        InformationSpec information = spec.balancer().signals().information();
-        if (information.age().isPresent() || information.delay().isPresent() || information.loss() > 0) {
-            throw new InputException(
-                    "live runs support only refresh and apart of balancer.information: remove its other keys" + " from "
-                            + spec.name());
-        }
     }
 
     /** Returns true if its servers are containers of the scenario. */

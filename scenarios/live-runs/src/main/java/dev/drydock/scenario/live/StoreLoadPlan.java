@@ -11,12 +11,10 @@ import dev.drydock.live.plan.Longs;
 import dev.drydock.live.plan.StoreLoadPart;
 import dev.drydock.live.plan.StoreLoadPart.ClientLink;
 import dev.drydock.live.plan.StoreScript;
-import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.sim.cluster.ClusterSpec;
 import dev.drydock.sim.network.Endpoints;
 import dev.drydock.sim.network.Place;
-import dev.drydock.sim.workload.ArrivalSpec;
 import dev.drydock.sim.workload.ClientSpec;
 import dev.drydock.sim.workload.Contact;
 import dev.drydock.sim.workload.LoadScript;
@@ -36,7 +34,6 @@ final class StoreLoadPlan {
 
     private static final long PROOF_NANOS = 60_000_000_000L;
 
-    private final Quantiles quantiles = new Quantiles();
     private final ClusterSpec spec;
     private final WorkloadSpec workload;
     private final long seed;
@@ -49,18 +46,6 @@ final class StoreLoadPlan {
         this.workload = spec.workload().orElseThrow();
         this.seed = seed;
         this.limits = limits;
-        refuse(workload.isKeyless(), "workload.kind " + workload.kindOrDefault().word());
-        refuse(workload.arrivals() instanceof ArrivalSpec.Paced, "workload.arrivals.paced");
-        refuse(workload.requests().isPresent(), "workload.requests");
-        refuse(!workload.resend().orElse(true), "workload.resend");
-        refuse(workload.clients().stays(), "workload.clients.stay");
-        refuse(workload.quietNanos().orElse(0) > 0, "workload.quiet");
-    }
-
-    private static void refuse(boolean given, String key) {
-        if (given) {
-            throw new InputException("live runs do not support " + key + "; remove it, or use drydock run");
-        }
     }
 
     /** The load generator at its address; the nodes are at the first of {@code addresses}. */
@@ -130,8 +115,8 @@ final class StoreLoadPlan {
                         direct
                                 ? ClientLink.BARE
                                 : new ClientLink(
-                                        quantiles.link(there, spec.network(), 0),
-                                        quantiles.link(back, spec.network(), 0)));
+                                        Quantiles.link(there, spec.network(), 0),
+                                        Quantiles.link(back, spec.network(), 0)));
             }
             sites.add(new StoreLoadPart.Site(links));
         }

@@ -1,0 +1,51 @@
+package dev.drydock.scenario.live;
+
+import dev.drydock.live.plan.ServerPart;
+import dev.drydock.scenario.Scenario;
+import dev.drydock.scenario.live.LiveTrials.LiveOptions;
+import dev.drydock.sim.service.spec.ServiceSpec;
+import dev.drydock.trial.TrialSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Warns of the keys of a scenario that a live run accepts, but does not apply as the simulation does. */
+final class KeyWarnings {
+    private KeyWarnings() {}
+
+    /** Returns sentences about the keys that are not part of a trial. */
+    static List<String> of(Scenario scenario) {
+        return scenario.measure().precision().isAsked()
+                ? List.of("Live runs ignore measure.precision. Set the number of live trials with --trials.")
+                : List.of();
+    }
+
+    /** @param realNodes true if the group is a real store or registry */
+    static List<String> of(TrialSpec spec, LiveOptions options, boolean realNodes) {
+        List<String> warnings = new ArrayList<>();
+        if (spec.cluster()
+                .filter(cluster -> cluster.disk().capacityBytes().isPresent())
+                .isPresent()) {
+            warnings.add(
+                    "Live runs ignore nodes.disk.capacity, so no disk filled up. To test a full disk, use the fault fullDisk.");
+        }
+        if (realNodes && !spec.measure().startsRunning()) {
+            warnings.add(
+                    "The real nodes elected a leader before the load began, but simulated ones start cold. To compare"
+                            + " them, set measure.start to running.");
+        }
+        if (options.manner() == ServerPart.Manner.SPIN
+                && options.limits().processors() > 0
+                && !options.cores().isEmpty()
+                && services(spec)
+                        .anyMatch(service -> service.servers().containers().isEmpty())) {
+            warnings.add(
+                    "The servers compute within the limit of --cpus or live.cpu, which the simulation does not have; to limit both, use servers.containers with a cpuLimit.");
+        }
+        return warnings;
+    }
+
+    private static Stream<ServiceSpec> services(TrialSpec spec) {
+        return spec.services().stream().flatMap(all -> all.services().stream());
+    }
+}
