@@ -22,13 +22,10 @@ import org.junit.jupiter.api.Test;
  * {@code -Ddrydock.keys=nodes.raft} tries only the keys whose start matches this regular expression.
  */
 class EveryKeyTest {
-    private static final Path FOLDER = Path.of("src/test/resources/effects");
+    private static final Path FOLDER = KeyCase.FOLDER;
     private static final Pattern ONLY = Pattern.compile(System.getProperty("drydock.keys", ""));
     private static final String NO_EFFECT = "has no effect";
-    private static final List<KeyCase> CASES = Stream.of(
-                    "group", "services", "containers", "discovery", "connections", "probes", "queues", "shards")
-            .flatMap(name -> KeyCase.in(FOLDER.resolve(name + ".cases.yaml")).stream())
-            .toList();
+    private static final List<KeyCase> CASES = KeyCase.all();
 
     /** Consecutive cases mostly start from the same scenarios. */
     private final Map<Object, Outcome> outcomes = new HashMap<>();
@@ -54,7 +51,7 @@ class EveryKeyTest {
     @Test
     @Tag("simulation")
     void everyKeyChangesAResultOrIsWarnedOfOrRefused() {
-        Map<String, Object> settings = settings();
+        Map<String, Object> settings = KeyCase.settings();
         Set<String> excepted = exceptions(settings.keySet());
         Set<String> needless = new TreeSet<>(excepted);
         List<String> wrong = new ArrayList<>();
@@ -144,18 +141,6 @@ class EveryKeyTest {
 
     private Outcome outcome(Object scenario) {
         return outcomes.computeIfAbsent(scenario, tree -> Outcome.of(tree, FOLDER));
-    }
-
-    private static Map<String, Object> settings() {
-        Map<String, Object> settings = Trees.children(Trees.read(FOLDER.resolve("settings.yaml")));
-        settings.replaceAll((name, values) -> {
-            Object tree = Map.of("scenario", name, "duration", "2s");
-            for (Map.Entry<String, Object> value : Trees.children(values).entrySet()) {
-                tree = Trees.with(tree, Trees.path(value.getKey()), value.getValue());
-            }
-            return tree;
-        });
-        return settings;
     }
 
     /** Returns {@code KEY in SETTING} for every exception; one without {@code in} is for all settings. */

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One key with two values, and the circumstances under which they should give different results.
@@ -25,7 +26,10 @@ import java.util.stream.Collectors;
  * @param path of the key
  * @param before null if the key is absent at first
  */
-record KeyCase(Map<String, Object> values, List<String> needs, List<String> path, Object before, Object after) {
+public record KeyCase(Map<String, Object> values, List<String> needs, List<String> path, Object before, Object after) {
+    /** Has the settings, the cases and their data files; valid in every module beside this one. */
+    public static final Path FOLDER = Path.of("../core/src/test/resources/effects");
+
     private static final String MARK = "-> ";
 
     /** Sections that a case never adds, because that would turn one setting into another. */
@@ -36,7 +40,27 @@ record KeyCase(Map<String, Object> values, List<String> needs, List<String> path
             "nodes.containers", "nodes.containers",
             "nodes.orchestrator", "nodes.containers");
 
-    static List<KeyCase> in(Path file) {
+    /** Returns cases for all keys of the schema. */
+    public static List<KeyCase> all() {
+        return Stream.of("group", "services", "containers", "discovery", "connections", "probes", "queues", "shards")
+                .flatMap(name -> in(FOLDER.resolve(name + ".cases.yaml")).stream())
+                .toList();
+    }
+
+    /** Returns the kinds of scenario in which keys are tried, by name. */
+    public static Map<String, Object> settings() {
+        Map<String, Object> settings = Trees.children(Trees.read(FOLDER.resolve("settings.yaml")));
+        settings.replaceAll((name, values) -> {
+            Object tree = Map.of("scenario", name, "duration", "2s");
+            for (Map.Entry<String, Object> value : Trees.children(values).entrySet()) {
+                tree = Trees.with(tree, Trees.path(value.getKey()), value.getValue());
+            }
+            return tree;
+        });
+        return settings;
+    }
+
+    private static List<KeyCase> in(Path file) {
         List<KeyCase> cases = new ArrayList<>();
         for (Object entry : Trees.children(Trees.read(file)).values()) {
             Map<String, Object> parts = Trees.children(entry);
@@ -86,12 +110,12 @@ record KeyCase(Map<String, Object> values, List<String> needs, List<String> path
     }
 
     /** The path without indices. */
-    String key() {
+    public String key() {
         return path.stream().filter(step -> !step.matches("\\d+")).collect(Collectors.joining("."));
     }
 
     /** True if the setting has the sections that this case adds keys to. */
-    boolean fits(Object setting) {
+    public boolean fits(Object setting) {
         return values.keySet().stream()
                 .filter(each -> !each.endsWith("?"))
                 .allMatch(each -> SECTIONS.entrySet().stream()
@@ -100,7 +124,7 @@ record KeyCase(Map<String, Object> values, List<String> needs, List<String> path
     }
 
     /** Returns the scenario of this case in a setting, before the key is changed. */
-    Object in(Object setting) {
+    public Object in(Object setting) {
         Object tree = setting;
         for (Map.Entry<String, Object> value : values.entrySet()) {
             List<String> at = Trees.path(value.getKey().replace("?", ""));

@@ -17,23 +17,21 @@ import java.util.function.Function;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What a scenario gives: an error, or warnings and one trial of each variant, which is only run if necessary. */
-final class Outcome {
+public final class Outcome {
     private static final Protocols PROTOCOLS = Protocols.builtIn();
     private static final ScenarioLoader LOADER = new ScenarioLoader(PROTOCOLS);
 
     private final String error;
-    private final List<Remark> remarks;
-    private final List<Scenario> variants;
+    private final ScenarioLoader.Loaded loaded;
     private List<TrialRecord> trials;
 
-    private Outcome(String error, List<Remark> remarks, List<Scenario> variants) {
+    private Outcome(String error, ScenarioLoader.Loaded loaded) {
         this.error = error;
-        this.remarks = remarks;
-        this.variants = variants;
+        this.loaded = loaded;
     }
 
     /** Loads a tree as if it were a file in this folder. */
-    static Outcome of(Object scenario, Path folder) {
+    public static Outcome of(Object scenario, Path folder) {
         String text = JsonMapper.shared().writeValueAsString(scenario);
         try {
             ScenarioLoader.Loaded loaded =
@@ -45,29 +43,33 @@ final class Outcome {
                             .filter(what -> what.contains("cannot run:"))
                             .findFirst()
                             .orElse(""),
-                    loaded.remarks(),
-                    loaded.variants().stream().map(Variant::scenario).toList());
+                    loaded);
         } catch (Mistakes e) {
-            return new Outcome(e.all().getFirst().message(), List.of(), List.of());
+            return new Outcome(e.all().getFirst().message(), null);
         }
     }
 
     /** The first error; empty if the scenario is accepted. */
-    String error() {
+    public String error() {
         return error;
     }
 
+    /** Null after a mistake. */
+    public ScenarioLoader.Loaded loaded() {
+        return loaded;
+    }
+
     /** True if a remark about this key, or about one above or below it, starts with this text. */
-    boolean warnsOf(List<String> path, String what) {
+    public boolean warnsOf(List<String> path, String what) {
         String key = String.join(".", path) + ".";
-        return remarks.stream()
+        return loaded.remarks().stream()
                 .filter(remark -> remark.what().startsWith(what))
                 .map(remark -> remark.key().replace("[", ".").replace("]", "") + ".")
                 .anyMatch(warned -> key.startsWith(warned) || warned.startsWith(key));
     }
 
     /** A resource that is never used counts as one that is free, which has no utilisation. */
-    boolean hasMeasuresOf(Outcome other) {
+    public boolean hasMeasuresOf(Outcome other) {
         return agrees(other, trial -> {
             Map<String, Double> measures = new TreeMap<>(trial.measures());
             measures.entrySet().removeIf(each -> each.getKey().startsWith("utilisation.") && each.getValue() == 0);
@@ -89,8 +91,8 @@ final class Outcome {
 
     /** Stops at the first event that happens at another time, which changes the trace hash; this saves most of the work. */
     private boolean keepsPaceWith(Outcome other) {
-        TrialRun one = start(variants.getFirst());
-        TrialRun another = start(other.variants.getFirst());
+        TrialRun one = start(loaded.variants().getFirst().scenario());
+        TrialRun another = start(other.loaded.variants().getFirst().scenario());
         while (one.step() && another.step()) {
             if (one.now() != another.now()) {
                 return false;
@@ -108,7 +110,8 @@ final class Outcome {
 
     private List<TrialRecord> trials() {
         if (trials == null) {
-            trials = variants.stream()
+            trials = loaded.variants().stream()
+                    .map(Variant::scenario)
                     .map(each -> start(each).run(each.seed(), 1, () -> false).record())
                     .toList();
         }

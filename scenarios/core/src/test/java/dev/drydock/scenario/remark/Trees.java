@@ -13,7 +13,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /** YAML as maps, lists and values that are never modified. A path is a list of keys and of indices, as texts. */
-final class Trees {
+public final class Trees {
     private Trees() {}
 
     static Object parse(String yaml) {
@@ -47,7 +47,7 @@ final class Trees {
         return children(list).values().stream().map(Object::toString).toList();
     }
 
-    static List<String> path(String dotted) {
+    public static List<String> path(String dotted) {
         return dotted.isEmpty() ? List.of() : List.of(dotted.split("\\.", -1));
     }
 
@@ -58,7 +58,7 @@ final class Trees {
     }
 
     /** Returns the value at a path; null if there is none. */
-    static Object at(Object tree, List<String> path) {
+    public static Object at(Object tree, List<String> path) {
         Object value = tree;
         for (String step : path) {
             value = children(value).get(step);
@@ -67,7 +67,7 @@ final class Trees {
     }
 
     /** Returns the tree with another value at a path, or without one for null. Missing maps are created. */
-    static Object with(Object tree, List<String> path, Object value) {
+    public static Object with(Object tree, List<String> path, Object value) {
         if (path.isEmpty()) {
             return value;
         }

@@ -44,7 +44,10 @@ class LiveTrialPlanTest {
             Security.Mode.PLAIN, false, true, ServerPart.Manner.SLEEP, Limits.NONE, Optional.empty(), List.of());
 
     static RunPlan planned(TrialSpec spec) {
-        LiveTrialPlan plan = new LiveTrialPlan(spec, 1, OPTIONS);
+        return planned(new LiveTrialPlan(spec, 1, OPTIONS));
+    }
+
+    static RunPlan planned(LiveTrialPlan plan) {
         return plan.plan(IntStream.range(11, 11 + plan.processes())
                 .mapToObj(host -> new Address("198.18.7." + host, 7_000))
                 .map(at -> new ProcessAddress(at, at, at, "/data"))
