@@ -9,6 +9,7 @@ import dev.drydock.live.fleet.FleetProcessSpec;
 import dev.drydock.live.fleet.ProcessAddress;
 import dev.drydock.live.fleet.ProcessFleet;
 import dev.drydock.live.load.CallLog;
+import dev.drydock.live.load.LoadResults;
 import dev.drydock.live.outcome.ControllerAction;
 import dev.drydock.live.outcome.ControllerAction.What;
 import dev.drydock.live.outcome.MachineUse;
@@ -196,7 +197,7 @@ public final class Conductor {
         private List<ControllerAction> actions = List.of();
         private final MachineLoad load = new MachineLoad();
         private OptionalLong stopped = OptionalLong.empty();
-        private Map<String, List<String>> results = Map.of();
+        private Map<String, LoadResults> results = Map.of();
         private Map<String, CallLog> calls = Map.of();
 
         Execution(

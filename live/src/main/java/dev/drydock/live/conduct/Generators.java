@@ -2,6 +2,7 @@ package dev.drydock.live.conduct;
 
 import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.load.LoadProcesses;
+import dev.drydock.live.load.LoadResults;
 import dev.drydock.live.plan.ServerPart;
 import dev.drydock.live.plan.StoreLoadPart;
 import dev.drydock.sim.node.Membership;
@@ -120,9 +121,9 @@ final class Generators {
      *
      * @throws FleetException when the results of one cannot be fetched
      */
-    SortedMap<String, List<String>> results() {
-        SortedMap<String, List<String>> results = new TreeMap<>();
-        members.forEach(member -> results.put(member.name(), results(member.name())));
+    SortedMap<String, LoadResults> results() {
+        SortedMap<String, LoadResults> results = new TreeMap<>();
+        members.forEach(member -> results.put(member.name(), LoadResults.parse(results(member.name()))));
         return results;
     }
 

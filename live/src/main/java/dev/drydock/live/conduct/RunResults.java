@@ -2,6 +2,7 @@ package dev.drydock.live.conduct;
 
 import dev.drydock.live.discovery.Unserved;
 import dev.drydock.live.load.CallLog;
+import dev.drydock.live.load.LoadResults;
 import dev.drydock.live.outcome.ControllerAction;
 import dev.drydock.live.outcome.CounterReading;
 import dev.drydock.live.outcome.MachineUse;
@@ -18,7 +19,7 @@ import java.util.OptionalLong;
  * @param startNanos when the run began
  * @param events emitted by the processes
  * @param actions actions of the controller
- * @param results of each load generator by its name, as lines of text
+ * @param results of each load generator by its name
  * @param calls of each server that makes any, by its name
  * @param counted readings of the processes' counters
  * @param live measurements of the machine and the processes
@@ -33,7 +34,7 @@ public record RunResults(
         long startNanos,
         List<LiveEvent> events,
         List<ControllerAction> actions,
-        Map<String, List<String>> results,
+        Map<String, LoadResults> results,
         Map<String, CallLog> calls,
         List<CounterReading> counted,
         LiveRecord live,

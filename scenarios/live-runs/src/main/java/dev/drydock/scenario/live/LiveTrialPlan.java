@@ -219,8 +219,7 @@ final class LiveTrialPlan {
         List<String> notes = new ArrayList<>(live.notes());
         registry.ifPresent(each -> notes.add(each.note()));
         List<LiveRecord.Sampled> sampled = new ArrayList<>(live.sampled());
-        collected.results().forEach((name, lines) -> {
-            LoadResults results = LoadResults.parse(lines);
+        collected.results().forEach((name, results) -> {
             notes.addAll(results.notes());
             sampled.add(LiveRecord.Sampled.of(LiveRecord.Kind.LATE, name, results.lateness()));
         });
@@ -247,7 +246,7 @@ final class LiveTrialPlan {
     List<String> loadWarnings(RunResults collected, ClientReports reports) {
         List<String> warnings = new ArrayList<>(
                 store.map(each -> each.warnings(reports.operations)).orElse(List.of()));
-        if (collected.results().values().stream().map(LoadResults::parse).anyMatch(LoadResults::heldBack)) {
+        if (collected.results().values().stream().anyMatch(LoadResults::heldBack)) {
             warnings.add("The load generator reached its limit of " + LoadBounds.DEFAULT.connections()
                     + " open requests at one balancer or node, and held back further ones. The simulation has no such"
                     + " limit, so latencies and errors can differ. Lower the load, or shorten the timeout.");

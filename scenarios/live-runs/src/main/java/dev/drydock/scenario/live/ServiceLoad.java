@@ -73,9 +73,7 @@ final class ServiceLoad {
         return planned > 0 ? planned : sent.size();
     }
 
-    List<Request> requests(List<String> result) {
-        return LoadResults.parse(result).requests().stream()
-                .map(LoadResults.Answered::request)
-                .toList();
+    List<Request> requests(LoadResults results) {
+        return results.requests().stream().map(LoadResults.Answered::request).toList();
     }
 }

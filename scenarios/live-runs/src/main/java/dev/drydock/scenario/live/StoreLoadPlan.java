@@ -141,6 +141,6 @@ final class StoreLoadPlan {
 
     /** Results of the clients. */
     LoadResults results(RunResults collected) {
-        return LoadResults.parse(collected.results().get(NAME));
+        return collected.results().get(NAME);
     }
 }
