@@ -7,5 +7,7 @@ package dev.drydock.live.load;
  * @param of the identifier of the request that made the call
  * @param callee the service; empty for the group, to which a request is only reported if it never became an operation
  * @param open true if the operation has not ended
+ * @param heldBack true if a call of this life of the server has waited for a free connection
  */
-record CallLine(long of, String callee, ResultLine.Ran operation, boolean open, ResultLine.Arrived request) {}
+record CallLine(
+        long of, String callee, ResultLine.Ran operation, boolean open, ResultLine.Arrived request, boolean heldBack) {}

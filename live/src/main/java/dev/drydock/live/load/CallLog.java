@@ -19,10 +19,13 @@ public final class CallLog {
     /** The last report of each operation, by its process and number. */
     private final Map<List<Integer>, CallLine> operations = new LinkedHashMap<>();
 
+    private boolean heldBack;
+
     /** @param lines in the order in which they were written */
     public CallLog(List<String> lines) {
         for (String text : lines) {
             CallLine line = Plans.json().readValue(text, CallLine.class);
+            heldBack |= line.heldBack();
             if (line.operation() == null) {
                 requests.add(line);
             } else {
@@ -30,6 +33,11 @@ public final class CallLog {
                         List.of(line.operation().process(), line.operation().number()), line);
             }
         }
+    }
+
+    /** Returns true if calls waited in the server for a free connection. */
+    public boolean heldBack() {
+        return heldBack;
     }
 
     /** Returns the numbers of the keys that it tried to write. */

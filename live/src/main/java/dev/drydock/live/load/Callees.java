@@ -122,7 +122,7 @@ public final class Callees {
                 Demand next = new Demand(demand.idOf(call, part, demand.attempt()), 0, key, demand.priority());
                 request(planned, service, next, line -> {
                     ended.accept(line.how());
-                    log(new CallLine(demand.id(), service.name(), null, false, line));
+                    log(new CallLine(demand.id(), service.name(), null, false, line, loop.connections.ranOut()));
                 });
             }
             case CallsPlan.ToGroup group -> {

@@ -101,7 +101,7 @@ final class GroupCaller extends CallerDriver<GroupCaller.Request, GroupCaller.Se
         if (request.attempts() == 0 && !closed) {
             ResultLine.Arrived kept = new ResultLine.Arrived(
                     request.began, request.began, world().now(), Ended.REJECTED, 0, 0, null, 0, null, 0);
-            log.accept(new CallLine(request.of, "", null, false, kept));
+            log.accept(new CallLine(request.of, "", null, false, kept, false));
         }
         request.then.accept(ended);
     }

@@ -87,6 +87,6 @@ final class ServerClients {
 
     private void report(Open each, boolean isOpen) {
         ResultLine.Ran ran = ResultLine.Ran.of(each.operation(), store.part.valueBytes(), store.loop.now(), false);
-        log.accept(new CallLine(each.of(), "", ran, isOpen, null));
+        log.accept(new CallLine(each.of(), "", ran, isOpen, null, store.loop.connections.ranOut()));
     }
 }

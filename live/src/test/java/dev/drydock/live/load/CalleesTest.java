@@ -69,7 +69,12 @@ class CalleesTest {
     }
 
     private TestProcess start(CallsPlan.Target target, boolean holdsCore) throws Exception {
-        CallsPlan.Call call = new CallsPlan.Call(1, 1, Longs.of(StoreScript.code(StoreScript.Kind.WRITE, 7)), target);
+        return start(target, holdsCore, 1);
+    }
+
+    private TestProcess start(CallsPlan.Target target, boolean holdsCore, int fanOut) throws Exception {
+        CallsPlan.Call call =
+                new CallsPlan.Call(fanOut, fanOut, Longs.of(StoreScript.code(StoreScript.Kind.WRITE, 7)), target);
         CallsPlan calls = new CallsPlan(
                 List.of(call),
                 false,
@@ -143,6 +148,17 @@ class CalleesTest {
         assertThat(log(server).requests(0))
                 .extracting(MadeCall::of, call -> call.request().ended())
                 .containsExactly(tuple(42L, Ended.REJECTED));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "513, true"})
+    void itReportsWhetherCallsWaitedForAConnection(int fanOut, boolean heldBack) throws Exception {
+        answers = call -> HttpDouble.Answer.of(200, "");
+        TestProcess server = start(db, true, fanOut);
+
+        servers.work(server.at(), 0).get();
+
+        assertThat(log(server).heldBack()).isEqualTo(heldBack);
     }
 
     @Test

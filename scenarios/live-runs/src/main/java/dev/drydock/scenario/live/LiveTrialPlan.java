@@ -9,6 +9,7 @@ import dev.drydock.live.conduct.Tenancy;
 import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.fleet.Installation;
 import dev.drydock.live.fleet.ProcessAddress;
+import dev.drydock.live.load.CallLog;
 import dev.drydock.live.load.LoadResults;
 import dev.drydock.live.outcome.TrialData;
 import dev.drydock.live.outcome.TrialData.Attempted;
@@ -242,12 +243,13 @@ final class LiveTrialPlan {
                 .orElse(List.of());
     }
 
-    /** Sentences about what the load generators did to the results. */
+    /** Sentences about what the load generators and calling servers did to the results. */
     List<String> loadWarnings(RunResults collected, ClientReports reports) {
         List<String> warnings = new ArrayList<>(
                 store.map(each -> each.warnings(reports.operations)).orElse(List.of()));
-        if (collected.results().values().stream().anyMatch(LoadResults::heldBack)) {
-            warnings.add("The load generator reached its limit of " + LoadBounds.DEFAULT.connections()
+        if (collected.results().values().stream().anyMatch(LoadResults::heldBack)
+                || collected.calls().values().stream().anyMatch(CallLog::heldBack)) {
+            warnings.add("A load generator or calling server reached its limit of " + LoadBounds.DEFAULT.connections()
                     + " open requests at one balancer or node, and held back further ones. The simulation has no such"
                     + " limit, so latencies and errors can differ. Lower the load, or shorten the timeout.");
         }
