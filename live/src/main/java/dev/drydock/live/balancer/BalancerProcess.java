@@ -112,7 +112,7 @@ public final class BalancerProcess implements AutoCloseable {
         if (server < 0) {
             throw new HttpException(400, WorkHeaders.SERVER + " must be the number of the idle server");
         }
-        proxy.markIdle(server);
+        upstreams.get(server).receive(() -> proxy.markIdle(server));
         exchange.answer(200, new HeaderText());
     }
 

@@ -7,10 +7,14 @@ import dev.drydock.live.http.Headers;
 import dev.drydock.live.http.HttpException;
 import dev.drydock.live.http.WorkHeaders;
 import dev.drydock.live.plan.BalancerPart.BoardPlan;
+import dev.drydock.live.plan.Delays;
 import dev.drydock.protocol.balance.Load;
 import java.util.List;
 
-/** Collects load reports of the servers with {@code GET /load}, for policies that use periodic reports. */
+/**
+ * Collects load reports of the servers with {@code GET /load}, for policies that use periodic reports. As in the simulator,
+ * the latency between balancer and server does not delay them.
+ */
 final class LoadReports {
     private final World world;
     private final List<Upstream> upstreams;
@@ -36,25 +40,27 @@ final class LoadReports {
         }
         asked[server] = true;
         long at = world.now();
-        upstreams.get(server).send(Upstream.Message.get("/load", new HeaderText()), new Upstream.Listener() {
-            @Override
-            public void answered(int status, Headers headers, byte[] body) {
-                asked[server] = false;
-                try {
-                    Load load = status == 200 ? WorkHeaders.readLoad(headers) : null;
-                    if (load != null) {
-                        long busyNanos = headers.number(WorkHeaders.BACKLOG, 0, 0, Long.MAX_VALUE);
-                        board.report(server, at, load.requests(), busyNanos);
+        upstreams
+                .get(server)
+                .send(Upstream.Message.get("/load", new HeaderText()), Delays.NONE, new Upstream.Listener() {
+                    @Override
+                    public void answered(int status, Headers headers, byte[] body) {
+                        asked[server] = false;
+                        try {
+                            Load load = status == 200 ? WorkHeaders.readLoad(headers) : null;
+                            if (load != null) {
+                                long busyNanos = headers.number(WorkHeaders.BACKLOG, 0, 0, Long.MAX_VALUE);
+                                board.report(server, at, load.requests(), busyNanos);
+                            }
+                        } catch (HttpException e) {
+                            // The last report remains valid.
+                        }
                     }
-                } catch (HttpException e) {
-                    // The last report remains valid.
-                }
-            }
 
-            @Override
-            public void failed(boolean refused) {
-                asked[server] = false;
-            }
-        });
+                    @Override
+                    public void failed(boolean refused) {
+                        asked[server] = false;
+                    }
+                });
     }
 }

@@ -17,8 +17,8 @@ import java.util.List;
 /** Sends the probes that the policy requests: {@code GET /load}, independent of any client request. */
 final class Prober {
     /**
-     * Limits for each server: the number of probes in progress, and the time for an answer. Further probes count as
-     * lost.
+     * Limits for each server: the number of probes in progress, and the time for an answer besides the planned
+     * delays. Further probes count as lost.
      */
     private static final int MOST_OPEN = 1_000;
 
@@ -57,13 +57,13 @@ final class Prober {
 
         void send() {
             open[server]++;
-            patience.arm(PATIENCE_NANOS);
             HeaderText headers = new HeaderText();
             if (plan.costNanos() > 0) {
                 headers.with(WorkHeaders.COST, plan.costNanos());
             }
             Upstream upstream = upstreams.get(server);
             Delays delay = plan.delay().orElse(upstream.place().delay());
+            patience.arm(PATIENCE_NANOS + 2 * delay.longest());
             call = upstream.send(Upstream.Message.get("/load", headers), delay, this);
         }
 

@@ -49,6 +49,15 @@ final class Upstream implements AutoCloseable {
         return send(message, place.delay(), listener);
     }
 
+    /** Handles a message that the server sent unasked, after the server's delay. */
+    void receive(Runnable handler) {
+        if (place.delay().isNone()) {
+            handler.run();
+        } else {
+            loop.timer(handler).arm(place.delay().sample(draws::nextDouble));
+        }
+    }
+
     @Override
     public void close() {
         peer.close();

@@ -63,9 +63,14 @@ public final class Delays {
         return sample(() -> 0.5);
     }
 
+    /** Returns the maximum in nanoseconds. */
+    public long longest() {
+        return quantiles[quantiles.length - 1];
+    }
+
     /** Returns true if the duration is always 0. */
     public boolean isNone() {
-        return quantiles[quantiles.length - 1] == 0;
+        return longest() == 0;
     }
 
     /** Returns the quantiles in nanoseconds. */

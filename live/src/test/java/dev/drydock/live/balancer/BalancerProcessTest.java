@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.engine.balance.Priorities;
 import dev.drydock.live.fleet.local.TestPorts;
+import dev.drydock.live.http.Draws;
 import dev.drydock.live.http.Exchange;
 import dev.drydock.live.http.HeaderText;
 import dev.drydock.live.http.HttpPort;
 import dev.drydock.live.http.Loop;
+import dev.drydock.live.http.LoopWorld;
+import dev.drydock.live.load.HttpDouble;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.BalancerPart;
 import dev.drydock.live.plan.BalancerPart.ServerPlace;
@@ -15,6 +18,7 @@ import dev.drydock.live.plan.CallsPlan;
 import dev.drydock.live.plan.Delays;
 import dev.drydock.live.plan.HttpLimits;
 import dev.drydock.live.plan.ServerPart;
+import dev.drydock.live.process.InternalErrors;
 import dev.drydock.live.service.HangGuard;
 import dev.drydock.live.service.HttpRules;
 import dev.drydock.live.service.TestServers;
@@ -246,6 +250,64 @@ class BalancerProcessTest {
         long before = System.nanoTime();
         assertThat(harbour.work(balancer.at(), MILLI).get().statusCode()).isEqualTo(200);
         assertThat(System.nanoTime() - before).isGreaterThanOrEqualTo(61 * MILLI);
+    }
+
+    private static BalancerPart distant(String policy, Address server, long nanos) throws Exception {
+        return TestServers.among(policy, List.of(new ServerPlace("s1", server, 1, 0, 1, Delays.of(nanos))));
+    }
+
+    private static HttpDouble noting(List<String> paths) {
+        return new HttpDouble(call -> {
+            paths.add(call.path());
+            return HttpDouble.Answer.of(200, "");
+        });
+    }
+
+    @Test
+    void aProbeIsNotGivenUpOnItsWay() throws Exception {
+        List<String> paths = new CopyOnWriteArrayList<>();
+        try (HttpDouble server = noting(paths)) {
+            TestProcess balancer = harbour.start(distant("prequal", server.address(), 1_050 * MILLI));
+
+            var unused = harbour.work(balancer.at(), MILLI);
+
+            TestServers.await(() -> paths.contains("/load"));
+        }
+    }
+
+    @Test
+    void loadReportsDoNotTakeTheWayToAServer() {
+        List<String> paths = new CopyOnWriteArrayList<>();
+        try (HttpDouble server = noting(paths);
+                Loop loop = new Loop("balancer", InternalErrors::report)) {
+            ServerPlace far = new ServerPlace("s1", server.address(), 1, 0, 1, Delays.of(VERY_LONG));
+
+            loop.execute(() -> {
+                List<Upstream> upstreams = List.of(new Upstream(loop, far, HttpLimits.DEFAULT, new Draws(1)));
+                new LoadReports(new LoopWorld(loop, 1), BalancerPart.BoardPlan.CURRENT, upstreams)
+                        .board()
+                        .start(0);
+            });
+
+            TestServers.await(() -> paths.contains("/load"));
+        }
+    }
+
+    @Test
+    void theNoticeOfAnIdleServerTakesTheWayFromIt() throws Exception {
+        TestProcess balancer =
+                harbour.start(distant("jiq", TestServers.server(0).address(), VERY_LONG));
+        try (Socket socket =
+                new Socket(InetAddress.getLoopbackAddress(), balancer.at().port())) {
+            socket.getOutputStream()
+                    .write(("POST /idle HTTP/1.1\r\nHost: a\r\nx-drydock-server: 0\r\nAuthorization: Bearer "
+                                    + TestServers.TOKEN + "\r\nConnection: close\r\n\r\n")
+                            .getBytes(StandardCharsets.US_ASCII));
+            assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
+                    .startsWith("HTTP/1.1 200");
+        }
+
+        assertThat(harbour.counter(balancer, "idleNotices")).isZero();
     }
 
     @Test
