@@ -80,6 +80,12 @@ final class Quantiles {
         for (int i = 0; i <= STEPS; i++) {
             quantiles[i] = sorted[(int) Math.min(SAMPLES - 1, (long) i * SAMPLES / STEPS)];
         }
+        // Values are interpolated, so a last step that ended at the maximum would inflate the mean of a heavy tail.
+        double tail = Arrays.stream(sorted, SAMPLES - SAMPLES / STEPS, SAMPLES)
+                .mapToDouble(nanos -> nanos - quantiles[STEPS - 1])
+                .average()
+                .orElseThrow();
+        quantiles[STEPS] = Math.min(quantiles[STEPS], quantiles[STEPS - 1] + Math.round(2 * tail));
         return Delays.of(quantiles);
     }
 }
