@@ -50,7 +50,7 @@ final class RequestCauses {
         }
     }
 
-    /** Returns when a change took effect. A server that was killed is not well before its new process is ready. */
+    /** Returns when a change took effect. A server that was killed counts as crashed until its new process is ready. */
     private static long inEffect(ControllerAction change, TrialData data) {
         long asked = change.nanos() - data.beganNanos();
         Optional<Long> down = data.actions().stream()
@@ -59,7 +59,7 @@ final class RequestCauses {
                 .map(ControllerAction::nanos)
                 .filter(nanos -> nanos <= change.nanos())
                 .max(Long::compare);
-        if (down.isEmpty() || ServerState.valueOf(change.text()) != ServerState.WELL) {
+        if (down.isEmpty() || ServerState.valueOf(change.text()) == ServerState.CRASHED) {
             return asked;
         }
         return data.events().stream()

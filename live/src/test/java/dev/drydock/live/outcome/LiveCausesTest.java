@@ -270,6 +270,19 @@ class LiveCausesTest {
         });
     }
 
+    @ParameterizedTest
+    @CsvSource({"FROZEN", "SLOWED", "SILENT", "WELL"})
+    void aServerThatRestartsIsCrashedWhateverFaultComesNext(ServerState next) {
+        action(500, ControllerAction.What.CONDITION, "api-s2", ServerState.CRASHED.name());
+        action(500, ControllerAction.What.DOWN, "api-s2", "");
+        events.add(new LiveEvent(BEGAN + 1_800 * MILLI, "api-s2", LiveEvent.What.STARTED, "", 0));
+        Optional<Symptom> refused = Optional.of(new Symptom(503, "s2", Broken.REFUSED));
+
+        TrialRecord trial = service(next, new Request(1_500 * MILLI, 1_501 * MILLI, Ended.REJECTED, 0, 1, refused, 0));
+
+        assertThat(trial.causes()).extracting(count -> count.cause().name()).containsExactly("crashed-server");
+    }
+
     @Test
     void causesAddUpToTheLostRequestsAndTimesToTheLatency() {
         TrialRecord trial = service(
