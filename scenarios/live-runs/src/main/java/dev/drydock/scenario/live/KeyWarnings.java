@@ -1,5 +1,6 @@
 package dev.drydock.scenario.live;
 
+import dev.drydock.engine.server.Trouble;
 import dev.drydock.live.plan.ServerPart;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.live.LiveTrials.LiveOptions;
@@ -41,6 +42,14 @@ final class KeyWarnings {
                         .anyMatch(service -> service.servers().containers().isEmpty())) {
             warnings.add(
                     "The servers compute within the limit of --cpus or live.cpu, which the simulation does not have; to limit both, use servers.containers with a cpuLimit.");
+        }
+        if (services(spec)
+                .flatMap(service -> service.servers().faults().stream())
+                .anyMatch(fault -> fault.trouble() instanceof Trouble.Crash crash
+                        && crash.silent()
+                        && fault.lasting().isPresent())) {
+            warnings.add("When a silent crash ends, the requests that still wait for that server can fail at once, but"
+                    + " simulated ones time out. To compare them, use a crash without an end, or the fault blackHole.");
         }
         return warnings;
     }

@@ -187,6 +187,16 @@ class LiveTrialPlanTest {
                 .isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"'silent: true, for: 1s', 1", "'silent: true', 0", "'for: 1s', 0"})
+    void theEndOfASilentCrashGetsAWarning(String crash, int warnings) {
+        TrialSpec spec = LiveTrialPlans.spec(
+                "services: { api: { traffic: {}, balancer: { policy: random },",
+                "  servers: { count: 2, faults: [{ at: 1s, crash: s1, " + crash + " }] } } }");
+
+        assertThat(new LiveTrialPlan(spec, 1, OPTIONS).warnings()).hasSize(warnings);
+    }
+
     @Test
     void aClientHasTheLinksOfANodeAtItsPlace() {
         List<Member> members = planned(LiveTrialPlans.spec(
