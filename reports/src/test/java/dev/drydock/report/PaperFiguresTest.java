@@ -63,7 +63,7 @@ class PaperFiguresTest {
     }
 
     /** Gives each variant latencies, and what a function knows of it. */
-    private static RunRecord knowing(RunRecord run, Function<VariantRecord, List<KnownValue>> known) {
+    static RunRecord knowing(RunRecord run, Function<VariantRecord, List<KnownValue>> known) {
         Histogram times = new Histogram(2);
         IntStream.rangeClosed(1, 1_000).forEach(i -> times.recordValue(i * 10_000L));
         return run.withVariants(run.variants().stream()
