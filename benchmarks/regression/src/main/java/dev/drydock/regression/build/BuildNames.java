@@ -22,6 +22,11 @@ record BuildNames(String start, String checksum, boolean changed) {
         return ofFile(commit, checksum) + CHANGES;
     }
 
+    /** Returns true if the name starts with a commit. A file may have been built from any. */
+    boolean namesCommit() {
+        return checksum.isEmpty() || changed;
+    }
+
     /** Parses a name. */
     static BuildNames of(String name) {
         Matcher matcher = NAME.matcher(name);

@@ -103,11 +103,15 @@ public final class Builds {
         return earlier.equals(new SavedBaseline(named.name(), named.saved())) ? named : saved(earlier);
     }
 
-    /** The same code has another name if its jar was built again, or if a file that is not part of it has changed. */
+    /**
+     * The same code has another name if its jar was built again, if that was not necessary this time, or if a file that is not part
+     * of it has changed.
+     */
     private static boolean isOf(ComparedBenchmark result, String build, String files) {
         String name = result.newBuild();
-        boolean otherCommit = BuildNames.of(name).checksum().isEmpty()
-                && !Build.isSameName(name, BuildNames.of(build).start());
+        BuildNames now = BuildNames.of(build);
+        boolean otherCommit =
+                BuildNames.of(name).checksum().isEmpty() && now.namesCommit() && !Build.isSameName(name, now.start());
         return Build.isSameName(name, build)
                 || (!otherCommit && result.newFiles().equals(files));
     }

@@ -153,7 +153,16 @@ class SavedBaselineTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"plug-in, true", "plug-in, false", "page, true", "page, false", "hash, true", "hash, false"})
+    @CsvSource({
+        "plug-in, true",
+        "plug-in, false",
+        "page, true",
+        "page, false",
+        "hash, true",
+        "hash, false",
+        "jar, true",
+        "jar, false"
+    })
     void everyRetryKeepsItsBaselineWhateverRenamesTheBuild(String renamed, boolean cached) throws Exception {
         Path folder = repository.folder();
         Path plugin = folder.resolve("bench.jar");
@@ -179,6 +188,7 @@ class SavedBaselineTest {
             switch (renamed) {
                 case "plug-in" -> Repository.jar(plugin, "slower", "META-INF/maven/" + retry);
                 case "page" -> Files.writeString(folder.resolve("saved.html"), "curves " + retry);
+                case "jar" -> builds = new Builds(repository.options(null), repository.machine());
                 default -> repository.git("config", "core.abbrev", String.valueOf(7 + retry));
             }
             Build current = builds.current();
@@ -186,7 +196,9 @@ class SavedBaselineTest {
                     folder.resolve("saved.jsonl"), builds.baseline("saved.jsonl"), "saved.jsonl", current);
 
             assertThat(baseline.name()).startsWith(parent);
-            assertThat(baseline.build().isPresent()).isEqualTo(cached || !renamed.equals("plug-in"));
+            if (!renamed.equals("jar")) {
+                assertThat(baseline.build().isPresent()).isEqualTo(cached || !renamed.equals("plug-in"));
+            }
             assertThat(baseline.saved()).extracting(ComparedBenchmark::newBuild).containsExactly(parent);
             save(current, 2, "Queue.add");
         }
