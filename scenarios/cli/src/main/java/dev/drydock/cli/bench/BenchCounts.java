@@ -197,7 +197,7 @@ final class BenchCounts {
             List<String> words = Stream.of(length, flags.without(FIXED), List.of("--"), patterns)
                     .flatMap(List::stream)
                     .toList();
-            JmhCommand command = new JmhCommand(java, words, params(isWholeFile() ? methods : List.of()));
+            JmhCommand command = new JmhCommand(java, words, params(hasValuesOfFile() ? methods : List.of()));
             return JmhRace.start(List.of(Side.of(build)), command, log, new Random());
         };
         boolean withMeans = accept
@@ -224,9 +224,14 @@ final class BenchCounts {
         return there;
     }
 
-    /** Without a pattern, the file chooses the values of a method's parameters, unless these were added or removed. */
+    /** Returns true if the file chooses the values of parameters. A pattern with -p or --accept chooses them anew. */
+    private boolean hasValuesOfFile() {
+        return isWholeFile() || !(accept || flags.has("p"));
+    }
+
+    /** The file's values do not apply to a method whose parameters were added or removed. */
     boolean isWanted(Benchmark benchmark) {
-        return !isWholeFile()
+        return !hasValuesOfFile()
                 || accepted.of(benchmark).isPresent()
                 || methods().stream()
                         .map(Counted::benchmark)

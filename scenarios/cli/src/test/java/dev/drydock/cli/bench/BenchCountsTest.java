@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,11 +20,23 @@ class BenchCountsTest {
         Path file = Files.writeString(folder.resolve("counts.json"), """
                 {"jdk": 25, "counts": [{"benchmark": "A.a", "params": {"n": "1"}, "counts": {"bytes": 16}}]}
                 """);
-        BenchCounts counts = new BenchCounts(file, false, new BenchFlags(), null, null, null);
+        BenchFlags flags = new BenchFlags();
+        assertThat(wanted(file, false, flags)).containsExactly(true, false, true);
+        assertThat(wanted(file, true, flags)).containsExactly(true, false, true);
 
-        assertThat(List.of(Map.of("n", "1"), Map.of("n", "2"), Map.of("n", "1", "m", "1")))
+        flags.addPattern("A.a");
+        assertThat(wanted(file, false, flags)).as("a part of the whole check").containsExactly(true, false, true);
+        assertThat(wanted(file, true, flags)).containsOnly(true);
+
+        flags.add("-p", () -> Optional.of("n=2"));
+        assertThat(wanted(file, false, flags)).containsOnly(true);
+    }
+
+    private static List<Boolean> wanted(Path file, boolean accept, BenchFlags flags) {
+        BenchCounts counts = new BenchCounts(file, accept, flags, null, null, null);
+        return Stream.of(Map.of("n", "1"), Map.of("n", "2"), Map.of("n", "1", "m", "1"))
                 .map(params -> counts.isWanted(new Benchmark("A.a", "", new TreeMap<>(params))))
-                .containsExactly(true, false, true);
+                .toList();
     }
 
     @Test
