@@ -36,8 +36,11 @@ final class CountLevels implements Levels {
      *
      * @param measured the count from which it was scaled
      * @param tolerance relative change that may be chance
+     * @param index its place on the scale
+     * @param baseline the index of the level that it was compared with
      */
-    private record Level(String reference, Point point, double measured, double tolerance) {}
+    private record Level(
+            String reference, Point point, double measured, double tolerance, int jdk, int index, int baseline) {}
 
     private record Counted(String oldBuild, String newBuild, String at, int jdk, Count count) {}
 
@@ -65,7 +68,8 @@ final class CountLevels implements Levels {
                                 scale.stream()
                                         .mapToDouble(each -> each.point.value())
                                         .toArray(),
-                                at -> scale.get(at).tolerance),
+                                at -> scale.get(at).tolerance,
+                                at -> scale.get(at).baseline),
                         false))
                 .toList();
     }
@@ -115,28 +119,31 @@ final class CountLevels implements Levels {
 
     /**
      * Places a count. The first older build of a scale is a point too. If two measurements of a build differ only by noise,
-     * the earlier is used, because the noise would otherwise pass for a change of environment, and add up.
+     * the earlier is used, because the noise would otherwise pass for a change of environment, and add up. What another JDK
+     * changes is no noise, however small, and neither is the distance of a mean from a lowest turn.
      */
     private void place(Counted result, double noise) {
         Count count = result.count;
         double tolerance = name.equals(AllocatedBytes.NAME) ? AllocatedBytes.margin(benchmark, count) : 0;
         if (!levels.containsKey(result.oldBuild)) {
-            add(new Level(result.oldBuild, new Point(result.oldBuild, "", count.before()), count.before(), tolerance));
+            Point first = new Point(result.oldBuild, "", count.before());
+            add(new Level(result.oldBuild, first, count.before(), tolerance, result.jdk, 0, 0));
         }
         Level old = levels.get(result.oldBuild);
-        boolean changed = CountSteps.isStep(old.measured, count.before(), tolerance)
-                && apart(old.measured, count.before()) >= noise;
+        boolean changed = old.jdk != result.jdk
+                || old.tolerance != tolerance
+                || (CountSteps.isStep(old.measured, count.before(), tolerance)
+                        && apart(old.measured, count.before()) >= noise);
         double before = changed ? count.before() : old.measured;
         double drawn = old.point.value();
-        double value = count.after();
-        if (CountSteps.isStep(drawn, before, tolerance)) {
-            // The environment changed the older build's count, so only the ratio is comparable, or near 0 the
-            // difference.
-            value = CountSteps.isStep(0, Math.min(drawn, before), tolerance)
-                    ? drawn * count.after() / before
-                    : Math.max(0, drawn + count.after() - before);
+        // If the environment changed the older build's count, only the ratio is comparable, or near 0 the difference.
+        double value = count.after() + (drawn - before);
+        if (CountSteps.isStep(0, Math.min(Math.min(drawn, before), Math.abs(drawn - before)), tolerance)) {
+            value = drawn * count.after() / before;
         }
-        add(new Level(old.reference, new Point(result.newBuild, result.at, value), count.after(), tolerance));
+        Point point = new Point(result.newBuild, result.at, Math.max(Math.min(0, count.after()), value));
+        int index = scales.get(old.reference).size();
+        add(new Level(old.reference, point, count.after(), tolerance, result.jdk, index, old.index));
     }
 
     /** Adds a point. Its build stays on its first scale. */

@@ -6,6 +6,7 @@ import dev.drydock.stats.Steps.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntToDoubleFunction;
+import java.util.function.IntUnaryOperator;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
@@ -33,16 +34,26 @@ final class CountSteps {
                 : apart > AllocatedBytes.LEAST && apart > tolerance * Math.min(before, after);
     }
 
-    /** @param tolerance the relative change of each value that may be chance */
-    static List<Step> of(double[] values, IntToDoubleFunction tolerance) {
+    /**
+     * @param tolerance the relative change of each value that may be chance
+     * @param baseline the index of the value from which each was scaled
+     */
+    static List<Step> of(double[] values, IntToDoubleFunction tolerance, IntUnaryOperator baseline) {
         List<Step> steps = new ArrayList<>();
         int level = 0;
         for (int i = 1; i < values.length; i++) {
             double chance = tolerance.applyAsDouble(i);
+            int since = steps.isEmpty() ? 0 : steps.getLast().at();
             // What an earlier result tolerated is not this build's change.
-            level = chance < tolerance.applyAsDouble(i - 1) ? i - 1 : level;
+            if (chance < tolerance.applyAsDouble(i - 1) && baseline.applyAsInt(i) >= since) {
+                level = baseline.applyAsInt(i);
+            } else {
+                chance = Math.max(chance, tolerance.applyAsDouble(level));
+            }
             if (isStep(values[level], values[i], chance)) {
                 steps.add(new Step(i, values[level], values[i]));
+                level = i;
+            } else if (tolerance.applyAsDouble(i) < tolerance.applyAsDouble(level)) {
                 level = i;
             }
         }

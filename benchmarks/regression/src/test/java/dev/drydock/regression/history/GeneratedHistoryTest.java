@@ -167,6 +167,33 @@ class GeneratedHistoryTest {
         }
     }
 
+    /** The means of a build are above its lowest turns, by more or less than their tolerance. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void meansAmongExactBytesNeitherAddNorHideSteps(int seed) throws IOException {
+        random = new Random(seed);
+        for (int build = 1; build <= 12; build++) {
+            boolean mean = random.nextInt(3) == 0;
+            boolean rises = !mean && planted.isEmpty() && random.nextInt(8) == 0;
+            truth.add(truth.getLast() * (rises ? 1.02 : 1));
+            int old = seed % 2 == 0 ? build - 1 : 0;
+            addBytes(
+                    old,
+                    build,
+                    truth.get(old) * (mean ? random.nextDouble(1090, 1110) : 1000),
+                    truth.get(build) * (mean ? random.nextDouble(1090, 1110) : 1000),
+                    21);
+            lines.add(lines.removeLast().replace("},", ",\"mean\":" + mean + "},"));
+            if (rises) {
+                planted.add(String.valueOf(build));
+            }
+        }
+        Curve curve = curve();
+        assertThat(curve.steps().stream().map(step -> curve.since(step).build()))
+                .as(() -> String.join("\n", lines))
+                .containsExactlyElementsOf(planted);
+    }
+
     /** However short the history of mean bytes is, and whatever its noise has shown. */
     @ParameterizedTest
     @MethodSource("seeds")
@@ -189,18 +216,19 @@ class GeneratedHistoryTest {
     void theJdksOfAHistoryDoNotChangeItsSteps(int seed) throws IOException {
         random = new Random(seed);
         double share = random.nextDouble();
+        double onOtherJdk = seed % 5 < 2 ? 90_000 : 99_600;
         for (int build = 1; build <= 24; build++) {
             double rise = random.nextBoolean() ? random.nextDouble(0.004) : random.nextDouble(0.1);
             double factor = seed % 3 == 0 && random.nextBoolean() ? 1 - rise : 1 + rise;
             truth.add(truth.getLast() * (random.nextDouble() < share ? factor : 1));
-            double unit = build > 1 && (seed % 4 < 2 || random.nextBoolean()) ? 90_000 : 100_000;
+            double unit = build > 1 && (seed % 4 < 2 || random.nextBoolean()) ? onOtherJdk : 100_000;
             int old = seed % 2 == 0 ? build - 1 : 0;
             addBytes(old, build, unit * truth.get(old), unit * truth.get(build), unit < 100_000 ? 25 : 21);
 
             double[] bytes = truth.stream().mapToDouble(each -> 100_000 * each).toArray();
             assertThat(curve().steps().stream().map(Step::at).toList())
                     .as(() -> String.join("\n", lines))
-                    .isEqualTo(CountSteps.of(bytes, any -> 0.005).stream()
+                    .isEqualTo(CountSteps.of(bytes, any -> 0.005, at -> at - 1).stream()
                             .map(Step::at)
                             .toList());
         }

@@ -495,7 +495,7 @@ class ResultHistoryTest {
     }
 
     private static long rises(double[] counts) {
-        return CountSteps.of(counts, any -> 0).stream()
+        return CountSteps.of(counts, any -> 0, at -> at - 1).stream()
                 .filter(step -> step.after() > step.before())
                 .count();
     }
