@@ -61,21 +61,25 @@ public final class Steps {
         }
         double least = FastMath.log1p(margin);
         List<Integer> borders = new ArrayList<>(List.of(0));
+        List<Double> directions = new ArrayList<>();
         RankWindow window = new RankWindow(logs);
         for (int until = 1; until <= logs.length; until++) {
             window.extend();
             OptionalInt at = window.bestSplit(least);
             if (at.isPresent() && isStep(logs, window.from(), at.getAsInt(), until, least)) {
                 borders.add(at.getAsInt());
+                directions.add(
+                        Math.signum(median(logs, at.getAsInt(), until) - median(logs, window.from(), at.getAsInt())));
                 window.startAt(at.getAsInt());
             }
         }
         borders.add(logs.length);
         for (int i = 1; i < borders.size() - 1; ) {
-            if (settle(logs, borders, i, least / 2)) {
+            if (settle(logs, borders, i, directions.get(i - 1), least / 2)) {
                 i++;
             } else {
                 borders.remove(i);
+                directions.remove(i - 1);
                 i = Math.max(1, i - 1);
             }
         }
@@ -101,8 +105,8 @@ public final class Steps {
                 && chance(Arrays.copyOfRange(logs, from, at), Arrays.copyOfRange(logs, at, until)) <= CHANCE / until;
     }
 
-    /** Moves a border to where the values are nearest to their levels. Returns false if those differ too little. */
-    private static boolean settle(double[] logs, List<Integer> borders, int border, double least) {
+    /** Moves a border to where the values are nearest to their levels. Returns false if those differ too little in the direction in which the step was found: there is no evidence for the opposite one. */
+    private static boolean settle(double[] logs, List<Integer> borders, int border, double direction, double least) {
         int from = borders.get(border - 1);
         int until = borders.get(border + 1);
         double before = median(logs, from, borders.get(border));
@@ -116,7 +120,7 @@ public final class Steps {
                 borders.set(border, at);
             }
         }
-        return Math.abs(after - before) >= least;
+        return direction * (after - before) >= least;
     }
 
     private static double median(double[] values, int from, int until) {

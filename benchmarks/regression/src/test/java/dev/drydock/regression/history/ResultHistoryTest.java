@@ -474,6 +474,24 @@ class ResultHistoryTest {
         assertThat(found).isBetween(900, 1_200);
     }
 
+    /** Slowdowns that are soon fixed, too soon for steps of their own, must not borrow the border of a smaller step. */
+    @Test
+    void aFurtherSlowdownAfterAFixHidesNoOther() {
+        double[] times = {
+            .997, .997, .997, .997, 1.0085, 1.0432, .997, 1.0995, 1.0804, 1.0894, 1.0804, 1.0804, 1.0804, 1.0804, 1.091,
+            1.0966, 1.1416, 1.0458, 1.0458, 1.0458, 1.0458, 1.064, 1.464, 1.49, 1.623, 1.46, 1.118, 1.113, .823, .848,
+            .801, 1.305
+        };
+        long shown = 0;
+        for (int length = 1; length <= times.length; length++) {
+            long slowdowns = NoisySteps.ofTimes(Arrays.copyOf(times, length), MARGIN).stream()
+                    .filter(step -> step.change() > 0)
+                    .count();
+            assertThat(slowdowns).as("result %d", length).isGreaterThanOrEqualTo(shown);
+            shown = slowdowns;
+        }
+    }
+
     @Test
     @Tag("simulation")
     void aFurtherRiseOfAnyCountAddsARegression() {
