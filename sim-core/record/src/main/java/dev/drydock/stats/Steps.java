@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.stream.IntStream;
 import org.apache.commons.math3.stat.StatUtils;
 import org.apache.commons.math3.stat.descriptive.rank.Median;
 import org.apache.commons.math3.stat.inference.TTest;
@@ -15,7 +14,7 @@ import org.apache.commons.math3.util.FastMath;
  * is not a step.
  *
  * <p>The values are read in order. As soon as the current level splits into two that differ significantly, a new level
- * begins. Later values can move that border, or show that the step is negligible, but a later step cannot undo it. A
+ * begins. Later values can move that border, or withdraw the last step by returning to the old level, but cannot undo it otherwise. A
  * search of the whole series would take the later step for noise that explains the earlier one.
  */
 public final class Steps {
@@ -60,44 +59,33 @@ public final class Steps {
             }
         }
         double least = FastMath.log1p(margin);
-        List<Integer> borders = new ArrayList<>(List.of(0));
-        List<Double> directions = new ArrayList<>();
+        List<Step> found = new ArrayList<>();
         RankWindow window = new RankWindow(logs);
         for (int until = 1; until <= logs.length; until++) {
             window.extend();
             OptionalInt at = window.bestSplit(least);
             if (at.isPresent() && isStep(logs, window.from(), at.getAsInt(), until, least)) {
-                borders.add(at.getAsInt());
-                directions.add(
-                        Math.signum(median(logs, at.getAsInt(), until) - median(logs, window.from(), at.getAsInt())));
+                withdrawLast(values, found, until - 1, margin);
+                found.add(between(values, window.from(), at.getAsInt(), until));
                 window.startAt(at.getAsInt());
             }
         }
-        borders.add(logs.length);
-        for (int i = 1; i < borders.size() - 1; ) {
-            if (settle(logs, borders, i, directions.get(i - 1), least / 2)) {
-                i++;
-            } else {
-                borders.remove(i);
-                directions.remove(i - 1);
-                i = Math.max(1, i - 1);
+        withdrawLast(values, found, logs.length, margin);
+        for (int i = 0; i < found.size(); i++) {
+            int from = i == 0 ? 0 : found.get(i - 1).at();
+            int until = i + 1 < found.size() ? found.get(i + 1).at() : logs.length;
+            Step settled =
+                    between(values, from, nearest(logs, from, found.get(i).at(), until), until);
+            if (confirms(settled, found.get(i), margin)) {
+                found.set(i, settled);
             }
         }
-        return between(values, borders);
+        return found;
     }
 
-    /**
-     * Returns the steps between the levels of a series.
-     *
-     * @param borders the first index of each level, and the length of the series
-     */
-    public static List<Step> between(double[] values, List<Integer> borders) {
-        return IntStream.range(1, borders.size() - 1)
-                .mapToObj(i -> new Step(
-                        borders.get(i),
-                        median(values, borders.get(i - 1), borders.get(i)),
-                        median(values, borders.get(i), borders.get(i + 1))))
-                .toList();
+    /** Returns the step at an index, from the values between two others. */
+    public static Step between(double[] values, int from, int at, int until) {
+        return new Step(at, median(values, from, at), median(values, at, until));
     }
 
     private static boolean isStep(double[] logs, int from, int at, int until, double least) {
@@ -105,22 +93,34 @@ public final class Steps {
                 && chance(Arrays.copyOfRange(logs, from, at), Arrays.copyOfRange(logs, at, until)) <= CHANCE / until;
     }
 
-    /** Moves a border to where the values are nearest to their levels. Returns false if those differ too little in the direction in which the step was found: there is no evidence for the opposite one. */
-    private static boolean settle(double[] logs, List<Integer> borders, int border, double direction, double least) {
-        int from = borders.get(border - 1);
-        int until = borders.get(border + 1);
-        double before = median(logs, from, borders.get(border));
-        double after = median(logs, borders.get(border), until);
-        double distance = 0;
-        double shortest = Double.POSITIVE_INFINITY;
-        for (int at = from + 1; at < until; at++) {
-            distance += Math.abs(logs[at - 1] - before) - Math.abs(logs[at - 1] - after);
-            if (distance < shortest) {
-                shortest = distance;
-                borders.set(border, at);
+    /** Removes the last step if the values up to an index do not confirm it. */
+    private static void withdrawLast(double[] values, List<Step> found, int until, double margin) {
+        if (!found.isEmpty()) {
+            Step last = found.getLast();
+            if (!confirms(new Step(last.at, last.before, median(values, last.at, until)), last, margin)) {
+                found.removeLast();
             }
         }
-        return direction * (after - before) >= least;
+    }
+
+    private static boolean confirms(Step now, Step found, double margin) {
+        return Math.signum(found.change()) * FastMath.log1p(now.change()) >= FastMath.log1p(margin) / 2;
+    }
+
+    /** Returns the border at which the values are nearest to the levels on each side of a given one. */
+    private static int nearest(double[] logs, int from, int border, int until) {
+        Step levels = between(logs, from, border, until);
+        double distance = 0;
+        double shortest = Double.POSITIVE_INFINITY;
+        int nearest = border;
+        for (int at = from + 1; at < until; at++) {
+            distance += Math.abs(logs[at - 1] - levels.before) - Math.abs(logs[at - 1] - levels.after);
+            if (distance < shortest) {
+                shortest = distance;
+                nearest = at;
+            }
+        }
+        return nearest;
     }
 
     private static double median(double[] values, int from, int until) {

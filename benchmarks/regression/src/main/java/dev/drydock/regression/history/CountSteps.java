@@ -53,6 +53,10 @@ final class CountSteps {
             if (isStep(values[level], values[i], chance)) {
                 steps.add(new Step(i, values[level], values[i]));
                 level = i;
+            } else if (isStep(values[i - 1], values[i], Math.max(chance, tolerance.applyAsDouble(i - 1)))) {
+                // The previous value was tolerated, but on the other side of the level.
+                steps.add(new Step(i, values[i - 1], values[i]));
+                level = i;
             } else if (tolerance.applyAsDouble(i) < tolerance.applyAsDouble(level)) {
                 level = i;
             }

@@ -62,21 +62,30 @@ final class NoisySteps {
 
     /** Returns the jumps at these ascending indices, and the steps between them. */
     static List<Step> of(double[] values, List<Integer> jumps, double margin) {
-        List<Integer> borders = new ArrayList<>(List.of(0));
+        List<Step> steps = new ArrayList<>();
+        int level = 0;
         for (int i = 0; i <= jumps.size(); i++) {
-            int from = borders.getLast();
+            int from = i == 0 ? 0 : jumps.get(i - 1);
             int until = i < jumps.size() ? jumps.get(i) : values.length;
             // The search takes logarithms, but a count may be 0.
             double least = part(values, from, until).min();
-            double[] positive = Arrays.stream(values, from, until)
-                    .map(value -> least > 0 ? value : value - least + 1)
-                    .toArray();
-            for (Step step : Steps.of(positive, margin)) {
-                borders.add(from + step.at());
+            double shift = least > 0 ? 0 : 1 - least;
+            List<Step> within = Steps.of(
+                    Arrays.stream(values, from, until)
+                            .map(value -> value + shift)
+                            .toArray(),
+                    margin);
+            if (i > 0) {
+                steps.add(Steps.between(
+                        values,
+                        level,
+                        from,
+                        within.isEmpty() ? until : from + within.getFirst().at()));
             }
-            borders.add(until);
+            within.forEach(step -> steps.add(new Step(from + step.at(), step.before() - shift, step.after() - shift)));
+            level = steps.isEmpty() ? 0 : steps.getLast().at();
         }
-        return Steps.between(values, borders);
+        return steps;
     }
 
     private static Samples part(double[] values, int from, int until) {

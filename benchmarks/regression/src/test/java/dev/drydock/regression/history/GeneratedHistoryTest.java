@@ -167,6 +167,22 @@ class GeneratedHistoryTest {
         }
     }
 
+    /** Means drift within their tolerance, in both directions. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void everyRiseThatFailedItsComparisonIsListed(int seed) throws IOException {
+        random = new Random(seed);
+        int rising = 2 + random.nextInt(6);
+        for (int build = 1; build <= 8; build++) {
+            truth.add(
+                    truth.getLast() * (build == rising ? random.nextDouble(1.11, 1.2) : random.nextDouble(0.94, 1.02)));
+            addBytes(build - 1, build, 1000 * truth.get(build - 1), 1000 * truth.get(build), 21);
+            lines.add(lines.removeLast().replace("},", ",\"mean\":true},"));
+        }
+
+        assertThat(curve().steps()).anyMatch(step -> step.at() == rising && step.change() > 0.1);
+    }
+
     /** The means of a build are above its lowest turns, by more or less than their tolerance. */
     @ParameterizedTest
     @MethodSource("seeds")

@@ -458,9 +458,7 @@ class ResultHistoryTest {
                 for (int left = 3 + random.nextInt(20); left > 0; left--) {
                     times = Arrays.copyOf(times, times.length + 1);
                     times[times.length - 1] = level * (1 + noise * random.nextGaussian());
-                    long slowdowns = NoisySteps.ofTimes(times, MARGIN).stream()
-                            .filter(each -> each.change() > 0)
-                            .count();
+                    long slowdowns = slowdowns(times);
 
                     assertThat(slowdowns)
                             .as("run %d, result %d", run, times.length)
@@ -474,6 +472,36 @@ class ResultHistoryTest {
         assertThat(found).isBetween(900, 1_200);
     }
 
+    /** Wild times, with slowdowns, fixes and outliers. */
+    @Test
+    @Tag("simulation")
+    void aNewSlowestResultHidesNoSlowdownWhateverCameBefore() {
+        Random random = new Random(10);
+        for (int run = 0; run < Integer.getInteger("histories", 40) * 100; run++) {
+            double noise = random.nextDouble(0.1);
+            double level = 1;
+            double[] times = new double[10 + random.nextInt(60)];
+            for (int i = 0; i < times.length; i++) {
+                level *= random.nextInt(8) == 0 ? random.nextDouble(0.85, 1.2) : 1;
+                times[i] = level * Math.exp(noise * random.nextGaussian()) * (random.nextInt(30) == 0 ? 1.3 : 1);
+            }
+            long shown = slowdowns(times);
+            double slowest = Arrays.stream(times).max().orElseThrow() * random.nextDouble(1.03, 1.3);
+            for (int added = 0; added < 6; added++) {
+                times = Arrays.copyOf(times, times.length + 1);
+                times[times.length - 1] = slowest * random.nextDouble(1, 1.02);
+
+                assertThat(slowdowns(times)).as("run %d", run).isGreaterThanOrEqualTo(shown);
+            }
+        }
+    }
+
+    private static long slowdowns(double[] times) {
+        return NoisySteps.ofTimes(times, MARGIN).stream()
+                .filter(step -> step.change() > 0)
+                .count();
+    }
+
     /** Slowdowns that are soon fixed, too soon for steps of their own, must not borrow the border of a smaller step. */
     @Test
     void aFurtherSlowdownAfterAFixHidesNoOther() {
@@ -484,9 +512,7 @@ class ResultHistoryTest {
         };
         long shown = 0;
         for (int length = 1; length <= times.length; length++) {
-            long slowdowns = NoisySteps.ofTimes(Arrays.copyOf(times, length), MARGIN).stream()
-                    .filter(step -> step.change() > 0)
-                    .count();
+            long slowdowns = slowdowns(Arrays.copyOf(times, length));
             assertThat(slowdowns).as("result %d", length).isGreaterThanOrEqualTo(shown);
             shown = slowdowns;
         }
