@@ -256,7 +256,8 @@ class CalibrateTruthTest {
         String text = HEAD.replace("trials: 2", "trials: 1")
                 + SERVICE.formatted("{ poisson: 30/s }", "50ms", drift, "random")
                 + "sweep: { services.api.servers.cores: [8, 9] }";
-        LiveFiles live = PretendedLiveRun.write(file("part", text), file("truth", "{}"), folder.resolve("live"), 0);
+        Path truth = file("truth", "services: { api: { work: 75ms } }");
+        LiveFiles live = PretendedLiveRun.write(file("part", text), truth, folder.resolve("live"), 0);
         Path whole = file("whole", text.replace("5s", "30s").replace("trials: 1", "trials: 8"));
         RunRecord run = live.folder().read();
         VariantRecord stopped = VariantRecordBuilder.builder(run.variants().getFirst())
@@ -275,8 +276,9 @@ class CalibrateTruthTest {
                         .interrupted(true)
                         .build());
 
-        assertThat(drydock("calibrate", live.folder().path()).out()).contains("work: 50ms");
-        Done compared = compare(live, whole, "{}");
+        Done calibrated = drydock("calibrate", live.folder().path());
+        assertThat(calibrated.out()).as(calibrated.err()).contains("work: 75");
+        Done compared = compare(live, whole, Files.readString(truth));
         assertThat(compared.status()).as(compared.err()).isZero();
         assertThat(compared.err()).containsPattern("not compared.*9'");
         assertThat(live.comparison().orElseThrow().suggestions()).isEmpty();

@@ -244,25 +244,30 @@ public record Scenario(
 
     /** The same scenario with other settings for measuring. */
     public Scenario measured(Measuring other) {
-        return with(seed, other, expect);
+        return with(seed, durationNanos, other, expect);
     }
 
     /** The same scenario with another seed. */
     public Scenario seeded(long other) {
-        return with(other, measure, expect);
+        return with(other, durationNanos, measure, expect);
     }
 
     /** The same scenario with other expectations. */
     public Scenario expecting(List<Expect> others) {
-        return with(seed, measure, others);
+        return with(seed, durationNanos, measure, others);
     }
 
-    private Scenario with(long otherSeed, Measuring otherMeasure, List<Expect> otherExpect) {
+    /** The same scenario with another duration. */
+    public Scenario lasting(long nanos) {
+        return with(seed, nanos, measure, expect);
+    }
+
+    private Scenario with(long otherSeed, long otherNanos, Measuring otherMeasure, List<Expect> otherExpect) {
         return new Scenario(
                 title,
                 about,
                 otherSeed,
-                durationNanos,
+                otherNanos,
                 network,
                 machines,
                 nodes,

@@ -7,8 +7,10 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.scenario.Protocols;
+import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
+import dev.drydock.trial.TrialSpec;
 import dev.drydock.trial.Trials;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -80,12 +82,13 @@ public final class ModelTrials {
         List<Figure> figures = new ArrayList<>();
         int done = live.trials().size();
         if (done > 0) {
-            long seed = live.trials().get(trial % done).seed() + trial / done;
+            TrialRecord twin = live.trials().get(trial % done);
+            long seed = twin.seed() + trial / done;
             TrialRecord fitted =
-                    Trials.run(modelled.scenario().trial(protocols), seed, 1).record();
+                    Trials.run(asLongAs(twin, modelled, protocols), seed, 1).record();
             Map<String, Double> with = fitted.measures();
-            double shortfall = Math.max(1, rate(live.trials().get(trial % done)) / rate(fitted));
-            Map<String, Double> without = Trials.of(plain.scenario().trial(protocols), seed, null)
+            double shortfall = Math.max(1, rate(twin) / rate(fitted));
+            Map<String, Double> without = Trials.of(asLongAs(twin, plain, protocols), seed, null)
                     .advance((int) (SPARE_EVENTS + MOST_WORK * shortfall * (double) fitted.events()), seed, 1)
                     .<Map<String, Double>>map(outcome -> outcome.record().measures())
                     .orElse(Map.of());
@@ -106,6 +109,13 @@ public final class ModelTrials {
             }
         }
         return figures;
+    }
+
+    /** The figures of a stopped trial know nothing of the faults and loads that were still to come. */
+    private static TrialSpec asLongAs(TrialRecord live, Variant variant, Protocols protocols) {
+        Scenario whole = variant.scenario();
+        return whole.lasting(Math.min(whole.durationNanos(), live.simulatedNanos()))
+                .trial(protocols);
     }
 
     private static double rate(TrialRecord trial) {
