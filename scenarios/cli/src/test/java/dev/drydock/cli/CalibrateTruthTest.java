@@ -337,7 +337,10 @@ class CalibrateTruthTest {
         assertThat(compare(live, file("other", head + api), "{}").out())
                 .containsIgnoringWhitespaces("? The simulation", "The goodput in web was not compared");
         String reversed = head + api.replace("api", "web") + api.replace("services:\n", "");
-        assertThat(compare(live, file("other", reversed), "{}").err()).containsIgnoringWhitespaces("another scenario");
+        Done replacing = compare(live, file("other", reversed), "{}");
+        assertThat(replacing.out()).containsIgnoringWhitespaces("Replaced the simulated run in");
+        assertThat(List.of(replacing, drydock("compare-live", live.folder().path())))
+                .allSatisfy(done -> assertThat(done.err()).containsIgnoringWhitespaces("another scenario"));
         assertThat(live.comparison().orElseThrow().variants().getFirst().measures())
                 .isEmpty();
         assertThat(compare(live, file("other", both), "{}").err()).isEmpty();

@@ -77,7 +77,8 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
     @Option(
             names = "--simulated",
             paramLabel = "DIR",
-            description = "Folder of the simulated run. Default: the 'simulated' subfolder of the live run.")
+            description =
+                    "Another simulated run. Its copy overwrites the default, the live run's 'simulated' subfolder.")
     private Path simulated;
 
     @Option(
@@ -107,10 +108,9 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
         RunFolder folder = GivenRun.folder(record);
         RunFolder model = simulated == null ? new LiveFiles(folder).simulated() : GivenRun.folder(simulated);
         RunRecord measured = folder.read();
-        if (simulated != null) {
-            checkModel(measured, model);
-        }
+        checkModel(measured, model, simulated == null ? model.path() : simulated);
         boolean copies = !FileTree.isSame(model.path(), folder.file(LiveFiles.SIMULATED));
+        boolean replaces = copies && Files.exists(folder.file(LiveFiles.SIMULATED));
         List<RunFile> written = copies
                 ? List.of(RunFile.REPORT, RunFile.COMPARISON, RunFile.SIMULATED)
                 : List.of(RunFile.REPORT, RunFile.COMPARISON);
@@ -130,14 +130,14 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
             Reports.write(measured, Optional.of(beside), files.files()).ifPresent(warn);
             files.commit(name -> RunFile.FIGURE.has(name) || (copies && RunFile.SIMULATED.has(name)));
         }
-        print(measured, comparison, folder);
+        print(measured, comparison, folder, replaces);
         return comparison.holds() ? Exit.OK : Exit.FAILED;
     }
 
-    private void checkModel(RunRecord measured, RunFolder model) {
+    private void checkModel(RunRecord measured, RunFolder model, Path named) {
         if (new LiveFiles(model).isLive()) {
-            throw new InputException("--simulated must be the folder of a simulated run, but " + simulated
-                    + " is a live run; its simulation, if it has one, is in " + simulated.resolve(LiveFiles.SIMULATED));
+            throw new InputException("--simulated must be the folder of a simulated run, but " + named
+                    + " is a live run; its simulation, if it has one, is in " + named.resolve(LiveFiles.SIMULATED));
         }
         RunRecord other = model.read();
         if (!other.title().equals(measured.title())
@@ -146,7 +146,7 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
                 || other.warmupNanos() != measured.warmupNanos()) {
             Console.warn(
                     spec.commandLine(),
-                    simulated + " seems to be a run of another scenario (its title, first service, duration or warm-up"
+                    named + " seems to be a run of another scenario (its title, first service, duration or warm-up"
                             + " differs), so differences need not be errors of the simulation");
         }
     }
@@ -221,7 +221,7 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
         }
     }
 
-    private void print(RunRecord measured, LiveComparison comparison, RunFolder folder) {
+    private void print(RunRecord measured, LiveComparison comparison, RunFolder folder, boolean replaced) {
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
             out.print(text(folder.file(LiveFiles.COMPARISON)));
@@ -233,7 +233,13 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
             screen.say(Need.ESSENTIAL, LiveAnswer.of(measured, comparison).orElse(""))
                     .last();
             text.addAll(screen);
-            screen.add(Need.ESSENTIAL, text.verdict(style) + "Report: " + folder.file(RunFolder.REPORT))
+            screen.add(
+                            Need.ESSENTIAL,
+                            text.verdict(style)
+                                    + (replaced
+                                            ? "Replaced the simulated run in " + folder.file(LiveFiles.SIMULATED) + "\n"
+                                            : "")
+                                    + "Report: " + folder.file(RunFolder.REPORT))
                     .last();
             out.print(screen.render());
         }
