@@ -14,6 +14,7 @@ import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.ScenarioFiles;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.scenario.text.Setting;
+import dev.drydock.scenario.text.YamlPrinter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -80,6 +81,25 @@ public record GivenScenario(Path file, ScenarioText source, ScenarioText text, O
         return Stream.concat(
                         typed, run.filter(GivenRun::couldOnlyStartCold).stream().map(there -> "measure.start=cold"))
                 .toList();
+    }
+
+    /**
+     * Returns its own settings followed by these, for a command or a script that opens it again. The run's model has the
+     * name of its copy there, because a whole path {@linkplain #textWith means the file as it is now}.
+     */
+    public List<String> repeatable(List<String> typed) {
+        return Stream.concat(settings().stream().map(this::ofCopy), typed.stream())
+                .toList();
+    }
+
+    private String ofCopy(String setting) {
+        return run.stream()
+                .flatMap(there -> there.inputs().index().files().stream())
+                .filter(input -> Setting.parse(setting).path().equals("model"))
+                .filter(input -> Path.of(input.name()).isAbsolute() && setting.contains(input.name()))
+                .map(input -> "model=" + YamlPrinter.flow(input.copyName()))
+                .findFirst()
+                .orElse(setting);
     }
 
     /** Returns its own settings followed by these. */

@@ -26,8 +26,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Finds out what a word on the command line means: a protocol, a story, a script, or a scenario. */
 public final class Opening {
@@ -68,7 +68,7 @@ public final class Opening {
         return file.matches("(?i).*\\.(txt|play)(\\.gz)?");
     }
 
-    private String read(String word) {
+    String read(String word) {
         try {
             return word.equals(STANDARD_INPUT)
                     ? TextFile.read(in, LARGEST_SCRIPT)
@@ -101,7 +101,7 @@ public final class Opening {
     /** Returns a script with the scenario whose trial it continues, if it does. */
     private static Situation.OfScript situation(String name, String script) {
         return new Situation.OfScript(
-                name, script, TrialMoment.scenarioOf(script).map(scenarios(name)));
+                name, script, TrialMoment.scenarioOf(script).map(scenarios(name, () -> script)));
     }
 
     /**
@@ -109,13 +109,19 @@ public final class Opening {
      * ready-made ones. Each is read once.
      *
      * @param script its file; empty if it has none
+     * @param text of the script, whose settings follow those of a stored run
      */
-    static Function<String, ScenarioText> scenarios(String script) {
+    static Function<String, ScenarioText> scenarios(String script, Supplier<String> text) {
         Map<String, ScenarioText> read = new HashMap<>();
         return name -> read.computeIfAbsent(name, word -> {
             Path beside = Path.of(script).resolveSibling(word);
             boolean isBeside = isScript(script) && !Files.exists(Path.of(word)) && Files.isRegularFile(beside);
-            return GivenScenario.named(isBeside ? beside.toString() : word).text();
+            GivenScenario given = GivenScenario.named(isBeside ? beside.toString() : word);
+            return given.textWith(given.run().flatMap(any -> TrialMoment.openedBy(text.get())).stream()
+                    .flatMap(moment -> moment.settings().stream())
+                    .skip(given.settings().size())
+                    .map(Setting::parse)
+                    .toList());
         });
     }
 
@@ -141,7 +147,7 @@ public final class Opening {
         return new Situation.OfTrial(
                 given.shortest(),
                 given.textWith(settings.stream().map(Setting::parse).toList()),
-                Stream.concat(given.settings().stream(), settings.stream()).toList(),
+                given.repeatable(settings),
                 variant,
                 trial,
                 atNanos == null ? OptionalLong.empty() : OptionalLong.of(atNanos),

@@ -207,7 +207,12 @@ public final class PlayCommand implements Callable<Integer> {
     private int checkRegressions(Protocols protocols) {
         List<Path> paths = new ArrayList<>(submissions);
         paths.addFirst(Path.of(source));
-        return check.runRegressions(paths, protocols, plugins(), Opening::scenarios, spec.commandLine());
+        return check.runRegressions(
+                paths,
+                protocols,
+                plugins(),
+                file -> Opening.scenarios(file, () -> new Opening(protocols).read(file)),
+                spec.commandLine());
     }
 
     private String plugins() {
@@ -238,7 +243,7 @@ public final class PlayCommand implements Callable<Integer> {
 
     private GivenLesson lesson(String name, String text, Protocols protocols) {
         try {
-            return new GivenLesson(name, Lesson.read(text), protocols, Opening.scenarios(name), plugins());
+            return new GivenLesson(name, Lesson.read(text), protocols, Opening.scenarios(name, () -> text), plugins());
         } catch (WrongLine wrong) {
             throw new InputException(located(wrong), wrong);
         }

@@ -58,8 +58,7 @@ record ViewedRun(
                 "name",
                 given.shortest(),
                 "settings",
-                Stream.concat(given.settings().stream(), options.changedValues(seed).stream())
-                        .toList(),
+                given.repeatable(options.changedValues(seed)),
                 "variant",
                 variant,
                 "trial",

@@ -32,6 +32,37 @@ class PlayCommandTest {
         return Done.of(play, arguments);
     }
 
+    @ParameterizedTest
+    @Tag("simulation")
+    @CsvSource({"false, 1ms", "true, 30ms"})
+    void aStoredRunReopensWithTheModelThatItWasPlayedWith(boolean typed, String sync) throws IOException {
+        String text = "scenario: x\nduration: 1s\nnodes: { group: { protocol: raft } }\nworkload: {}\n";
+        Path scenario = Files.writeString(folder.resolve("x.yaml"), text);
+        Path model = Files.writeString(folder.resolve("model.yaml"), "nodes: { disk: { sync: 1ms } }");
+        Path run = folder.resolve("run");
+        Done.drydock("run", scenario, "--model", model, "--trials", 1, "--out", run, "--no-report");
+        Files.writeString(model, "nodes: { disk: { sync: 30ms } }");
+        Path same = Files.writeString(folder.resolve("same.yaml"), "nodes: { disk: { sync: " + sync + " } }");
+        Path script = folder.resolve("saved.txt");
+        Object[] words =
+                typed ? new Object[] {run, "--at", "500ms", "--model", model} : new Object[] {run, "--at", "500ms"};
+
+        Done opened = play("save", words);
+        Done continued = play("crash n1\nsave " + script, words);
+
+        assertThat(end(opened)).isEqualTo(end(play("", scenario, "--at", "500ms", "--model", same)));
+        String command = opened.out().split("drydock play ", 2)[1].split("\n", 2)[0];
+        assertThat(end(play("", (Object[]) command.replace("'", "").split(" "))))
+                .isEqualTo(end(opened));
+        assertThat(end(play("", script))).isEqualTo(end(continued));
+        assertThat(play("", script, "--check").err()).doesNotContain("--step");
+    }
+
+    private static String end(Done done) {
+        assertThat(done.status()).as(done.err()).isZero();
+        return done.out().substring(done.out().lastIndexOf("\nStep "));
+    }
+
     @Test
     void qQuits() {
         Done done = play("q\nnonsense", "--script", "group 3; start");

@@ -82,7 +82,8 @@ class SessionTest {
         if (script.isPresent()) {
             String name = script.get().name();
             String text = script.get().text();
-            GivenLesson given = new GivenLesson(name, Lesson.read(text), protocols, Opening.scenarios(name), "");
+            GivenLesson given =
+                    new GivenLesson(name, Lesson.read(text), protocols, Opening.scenarios(name, () -> text), "");
             LessonSession session =
                     new LessonSession(given, text, screen, Exception::getMessage, screen.out()::println);
             session.begin(Optional.empty(), -1);

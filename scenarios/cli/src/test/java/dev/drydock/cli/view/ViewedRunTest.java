@@ -21,6 +21,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -84,6 +85,26 @@ class ViewedRunTest {
                 .containsEntry("trial", 2)
                 .containsEntry("at", 2.5)
                 .doesNotContainKey(ViewedRun.RECORDED);
+    }
+
+    @Test
+    void theCommandOfThePageKeepsTheModelThatItShows() throws IOException {
+        Path model = Files.writeString(folder.resolve("model.yaml"), "nodes: { disk: { sync: 1ms } }");
+        drydock("run", folder.resolve("killed.yaml"), "--model", model, "--trials", 1, "--out", run, "--no-report");
+        Files.writeString(model, "nodes: { disk: { sync: soon } }");
+        ScenarioOptions repeated = new ScenarioOptions();
+        ((List<?>) viewed(1).situation().get("settings"))
+                .stream()
+                        .map(String::valueOf)
+                        .filter(each -> each.startsWith("model="))
+                        .forEach(each -> CommandLine.populateCommand(repeated, "--set", each));
+        ScenarioOptions typed = CommandLine.populateCommand(new ScenarioOptions(), "--model", model.toString());
+        GivenScenario given = GivenScenario.named(run.toString());
+
+        assertThat(repeated.changesScenario()).isTrue();
+        ViewedRun.of(given, repeated, null, 1, 1, null).check(Protocols.builtIn());
+        assertThatThrownBy(() -> ViewedRun.of(given, typed, null, 1, 1, null).check(Protocols.builtIn()))
+                .hasMessageContaining("soon");
     }
 
     @Test

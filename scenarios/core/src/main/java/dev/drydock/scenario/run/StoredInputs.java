@@ -82,7 +82,8 @@ public final class StoredInputs {
     }
 
     /**
-     * Returns the files for a {@link ScenarioText}: the copies, in place of the files of the same names.
+     * Returns the files for a {@link ScenarioText}: the copies, in place of the files of the same names, and
+     * under their own names.
      *
      * @param others finds files without a copy; those that the run used must have the same hash
      * @throws InputException if a file that the run needs is missing or has another hash
@@ -100,7 +101,9 @@ public final class StoredInputs {
                         ScenarioFiles.Kind.valueOf(file.kind().name()));
                 Path copy = copyOf(file);
                 boolean useOriginal = file.kept() == Kept.NAMED && !Files.exists(copy) && Files.exists(original);
-                found.put(file.name(), checked(file, useOriginal ? original : copy, "run the scenario's own file"));
+                Path same = checked(file, useOriginal ? original : copy, "run the scenario's own file");
+                found.put(file.name(), same);
+                found.put(file.copyName(), same);
             }
         }
         return (name, kind) -> {

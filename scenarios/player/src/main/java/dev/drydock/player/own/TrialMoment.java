@@ -36,12 +36,17 @@ public record TrialMoment(String scenario, List<String> settings, int variant, i
      * @throws InputException if its command to open the trial is invalid
      */
     public static Optional<String> scenarioOf(String script) {
+        return openedBy(script).map(TrialMoment::scenario);
+    }
+
+    /** Like {@link #scenarioOf}, but returns the whole moment. */
+    public static Optional<TrialMoment> openedBy(String script) {
         return script.lines()
                 .filter(line -> line.startsWith("$"))
                 .map(line -> line.substring(1).strip())
                 .findFirst()
                 .filter(TrialMoment::isOpening)
-                .map(command -> of(command).scenario());
+                .map(TrialMoment::of);
     }
 
     static boolean isOpening(String command) {
