@@ -177,6 +177,10 @@ public final class BenchCommand implements Callable<Integer> {
             return showHistory();
         }
         checkOptions();
+        boolean isScenario = patterns.stream().anyMatch(ScenarioBenchmarks::isScenario);
+        if (scenario.changesScenario() && !isScenario) {
+            note("warning: --model and --set have no effect, because the command names no scenario");
+        }
         if (peers) {
             if (counts != null) {
                 note("warning: --counts is not checked with --peers: run it as a separate command");
@@ -187,7 +191,6 @@ public final class BenchCommand implements Callable<Integer> {
         if (counts != null) {
             return counts();
         }
-        boolean isScenario = patterns.stream().anyMatch(ScenarioBenchmarks::isScenario);
         if (!isScenario && (against == null || flags.has(QUESTIONS))) {
             Build built = builds(false).current();
             return JmhRun.run(

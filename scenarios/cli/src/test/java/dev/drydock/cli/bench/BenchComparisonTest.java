@@ -210,6 +210,8 @@ class BenchComparisonTest {
                         "--against x --budget 20 | must be a duration",
                         "--budget 20m | --budget only applies to comparisons",
                         "--peers --counts x no-such-peer | --counts is not checked with --peers",
+                        "--peers --model x no-such-peer | --model and --set have no effect",
+                        "--counts x --set seed=2 | --model and --set have no effect",
                         "--against | --against needs a value",
                         "--strict | --strict only applies to comparisons",
                         "new.jar --against old.jar | drydock bench --jar new.jar --against old.jar",
