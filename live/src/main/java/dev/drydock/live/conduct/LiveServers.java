@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -90,9 +91,12 @@ final class LiveServers implements ServerMeans {
     /** A fault counts from before it is applied until after it is undone, so that it covers all requests that it hits. */
     private void logStates(SortedMap<Integer, Condition> changed, boolean well) {
         changed.forEach((server, condition) -> {
-            ServerState state = ServerState.of(condition);
-            if (well == (state == ServerState.WELL)) {
-                log.log(What.CONDITION, servers.get(server).name(), state.name());
+            Set<ServerState> states = ServerState.of(condition);
+            if (well == states.contains(ServerState.WELL)) {
+                log.log(
+                        What.CONDITION,
+                        servers.get(server).name(),
+                        states.stream().map(ServerState::name).collect(Collectors.joining(" ")));
             }
         });
     }

@@ -34,7 +34,7 @@ public record ControllerAction(long nanos, What what, String subject, String tex
         OVER,
         /** From now on the node cannot reach the nodes in the text, which spaces separate. */
         UNREACHABLE,
-        /** From now on faults leave the server in the {@link ServerState} with the name in the text. */
+        /** From now on faults leave the server in each {@link ServerState} in the text, which spaces separate. */
         CONDITION,
         /** The load ended during a restart of a node, or during a fault of the group that would have ended later. */
         RECOVERING,

@@ -2,7 +2,6 @@ package dev.drydock.live.outcome;
 
 import dev.drydock.live.outcome.TrialData.Request;
 import dev.drydock.live.outcome.TrialData.Served;
-import dev.drydock.live.process.LiveEvent;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.record.Cause;
 import dev.drydock.record.CauseCount;
@@ -21,6 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Why the requests to a live service were lost, from what their clients saw and the faults of the servers at that time. */
 final class RequestCauses {
@@ -31,43 +31,12 @@ final class RequestCauses {
     private final Served served;
     private final CallCauses calls;
 
-    /** By server: its states in the order of time. */
-    private final List<List<Change>> changes = new ArrayList<>();
-
-    private record Change(long nanos, ServerState state) {}
+    private final ServerHistory history;
 
     RequestCauses(Served served, TrialData data, CallCauses calls) {
         this.calls = calls;
         this.served = served;
-
-        for (TrialData.Server server : served.servers()) {
-            changes.add(data.actions().stream()
-                    .filter(action -> action.what() == ControllerAction.What.CONDITION
-                            && action.subject().equals(server.process()))
-                    .map(action -> new Change(inEffect(action, data), ServerState.valueOf(action.text())))
-                    .sorted(Comparator.comparingLong(Change::nanos))
-                    .toList());
-        }
-    }
-
-    /** Returns when a change took effect. A server that was killed counts as crashed until its new process is ready. */
-    private static long inEffect(ControllerAction change, TrialData data) {
-        long asked = change.nanos() - data.beganNanos();
-        Optional<Long> down = data.actions().stream()
-                .filter(action -> action.what() == ControllerAction.What.DOWN
-                        && action.subject().equals(change.subject()))
-                .map(ControllerAction::nanos)
-                .filter(nanos -> nanos <= change.nanos())
-                .max(Long::compare);
-        if (down.isEmpty() || ServerState.valueOf(change.text()) == ServerState.CRASHED) {
-            return asked;
-        }
-        return data.events().stream()
-                .filter(event -> event.what() == LiveEvent.What.STARTED)
-                .filter(event -> event.process().equals(change.subject()) && event.nanos() > down.get())
-                .mapToLong(event -> Math.max(asked, event.nanos() - data.beganNanos()))
-                .min()
-                .orElse(Long.MAX_VALUE);
+        this.history = new ServerHistory(served, data);
     }
 
     /** Adds the causes and the times of the requests that are measured. */
@@ -126,17 +95,22 @@ final class RequestCauses {
 
     private Term ofFailure(Request request) {
         Symptom symptom = request.symptom().orElse(new Symptom(0, null, null));
-        int server = IntStream.range(0, changes.size())
+        int server = IntStream.range(0, served.servers().size())
                 .filter(number -> ("s" + (number + 1)).equals(symptom.server()))
                 .findFirst()
                 .orElse(-1);
-        ServerState state = server < 0 ? ServerState.WELL : worst(server, request);
+        Optional<ServerState> state = server < 0
+                ? Optional.empty()
+                : states(server, request)
+                        .filter(each -> explains(each, request.ended(), symptom))
+                        .findFirst();
         if (request.ended() == Ended.UNROUTED) {
-            return IntStream.range(0, changes.size()).allMatch(each -> worst(each, request) != ServerState.WELL)
+            return IntStream.range(0, served.servers().size())
+                            .allMatch(each -> states(each, request).anyMatch(ServerState::servesNothing))
                     ? RequestKind.ALL_DOWN.of()
                     : RequestKind.NO_SERVER.of();
-        } else if (explains(state, request.ended(), symptom)) {
-            return atFaultyServer(Term.some(List.of(symptom.server())), state, request.ended())
+        } else if (state.isPresent()) {
+            return atFaultyServer(Term.some(List.of(symptom.server())), state.get(), request.ended())
                     .keyed("health");
         } else if (symptom.broken() != null) {
             return (symptom.status() == 0 ? RequestKind.BALANCER_BROKE : RequestKind.SERVER_BROKE)
@@ -167,8 +141,8 @@ final class RequestCauses {
     /** Returns true if a server in this state fails requests in the way that the client saw. */
     private static boolean explains(ServerState state, Ended ended, Symptom symptom) {
         return switch (state) {
-            case CRASHED, FROZEN, SILENT ->
-                ended == Ended.TIMED_OUT || symptom.broken() != null || state != ServerState.CRASHED;
+            case CRASHED, SILENT -> ended == Ended.TIMED_OUT || symptom.broken() != null;
+            case FROZEN -> ended != Ended.FAILED || symptom.broken() != null;
             case FAILING, ERRING -> ended == Ended.FAILED;
             case LEAKING -> ended == Ended.TIMED_OUT;
             case SLOWED -> ended != Ended.FAILED;
@@ -185,24 +159,17 @@ final class RequestCauses {
 
     /** Returns a cause whose server is not known, with the worst fault of any server at that time. */
     private Term whileFaulty(Request request, Term cause) {
-        ServerState state = IntStream.range(0, changes.size())
-                .mapToObj(server -> worst(server, request))
+        ServerState state = IntStream.range(0, served.servers().size())
+                .boxed()
+                .flatMap(server -> states(server, request))
                 .min(Comparator.naturalOrder())
                 .orElse(ServerState.WELL);
         return state == ServerState.WELL ? cause : RequestKind.WHILE_FAULTY.of(cause, lower(state));
     }
 
-    /** Returns the worst state of a server while a request was under way. */
-    private ServerState worst(int server, Request request) {
-        long until = request.awaitedUntil();
-        ServerState worst = ServerState.WELL;
-        for (Change change : changes.get(server)) {
-            if (change.nanos() <= request.arrivedNanos()
-                    || (change.nanos() <= until && change.state().compareTo(worst) < 0)) {
-                worst = change.state();
-            }
-        }
-        return worst;
+    /** Returns the states of a server while a request was under way, from the worst. */
+    private Stream<ServerState> states(int server, Request request) {
+        return history.during(server, request.arrivedNanos(), request.awaitedUntil()).stream();
     }
 
     private static String lower(Enum<?> constant) {

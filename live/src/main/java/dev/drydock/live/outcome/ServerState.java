@@ -2,6 +2,8 @@ package dev.drydock.live.outcome;
 
 import dev.drydock.engine.server.Condition;
 import dev.drydock.record.cause.RequestKind;
+import java.util.EnumSet;
+import java.util.Set;
 
 /** What faults do to a server, from the worst. */
 public enum ServerState {
@@ -21,15 +23,26 @@ public enum ServerState {
         this.kind = kind;
     }
 
-    /** Returns the worst part of a condition. */
-    public static ServerState of(Condition condition) {
-        if (condition.down() || condition.paused()) {
-            return condition.down() ? CRASHED : FROZEN;
-        } else if (condition.stalled() || condition.errors() == 1) {
-            return condition.errors() == 1 ? FAILING : SILENT;
-        } else if (condition.loses() > 0 || condition.errors() > 0) {
-            return condition.loses() > 0 ? LEAKING : ERRING;
+    /** Returns true if no request succeeds in this state. */
+    boolean servesNothing() {
+        return compareTo(FAILING) <= 0;
+    }
+
+    /** Returns the parts of a condition; never empty. */
+    public static Set<ServerState> of(Condition condition) {
+        if (condition.down()) {
+            return EnumSet.of(CRASHED);
         }
-        return condition.speed() < 1 ? SLOWED : WELL;
+        Set<ServerState> states = EnumSet.allOf(ServerState.class);
+        states.removeIf(state -> !switch (state) {
+            case FROZEN -> condition.paused();
+            case SILENT -> condition.stalled() && condition.errors() < 1;
+            case FAILING -> condition.errors() == 1;
+            case LEAKING -> condition.loses() > 0;
+            case ERRING -> condition.errors() > 0 && condition.errors() < 1;
+            case SLOWED -> condition.speed() > 0 && condition.speed() < 1;
+            case CRASHED, WELL -> false;
+        });
+        return states.isEmpty() ? EnumSet.of(WELL) : states;
     }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.drydock.engine.server.Condition;
+import dev.drydock.engine.server.Trouble;
 import dev.drydock.live.outcome.FailedAttempts.How;
 import dev.drydock.live.outcome.Symptom.Broken;
 import dev.drydock.live.outcome.TrialData.Attempted;
@@ -204,7 +206,11 @@ class LiveCausesTest {
 
     /** Returns the trial of a service whose server s2 is in a state from 1 s to 2 s. */
     private TrialRecord service(ServerState state, Request... requests) {
-        action(1_000, ControllerAction.What.CONDITION, "api-s2", state.name());
+        return service(state.name(), requests);
+    }
+
+    private TrialRecord service(String states, Request... requests) {
+        action(1_000, ControllerAction.What.CONDITION, "api-s2", states);
         action(2_000, ControllerAction.What.CONDITION, "api-s2", ServerState.WELL.name());
         List<TrialData.Server> servers = List.of(new TrialData.Server("api-s1", 1), new TrialData.Server("api-s2", 1));
         TrialData.Served served = new TrialData.Served(
@@ -246,20 +252,18 @@ class LiveCausesTest {
         "CRASHED, 1500, FAILED, 0, 0, , REFUSED, balancer-refused",
         "FAILING, 1500, FAILED, 1, 500, s2, , failing-server",
         "ERRING, 1500, REJECTED, 1, 503, s2, , shed",
+        "SILENT ERRING, 1500, FAILED, 1, 500, s2, , erring-server",
+        "SILENT ERRING, 1500, TIMED_OUT, 1, 504, s2, , silent-server",
+        "FROZEN ERRING, 1500, FAILED, 1, 500, s2, , erring-server",
+        "LEAKING ERRING, 1500, FAILED, 1, 500, s2, , erring-server",
+        "ERRING SLOWED, 1500, TIMED_OUT, 1, 504, s2, , timeout-api-slowed",
         "FROZEN, 1500, TIMED_OUT, 1, 504, s2, , timeout-api-frozen",
         "FROZEN, 500, TIMED_OUT, 1, 504, s2, , timeout",
         "WELL, 1500, UNROUTED, 1, 503, , , no-server",
         "WELL, 1500, REJECTED, 0, 503, , , shed-by-caller"
     })
     void aFailedRequestIsBlamedOnAFaultOnlyIfThatExplainsIt(
-            ServerState state,
-            long at,
-            Ended ended,
-            int attempts,
-            int status,
-            String server,
-            Broken broken,
-            String cause) {
+            String state, long at, Ended ended, int attempts, int status, String server, Broken broken, String cause) {
         Optional<Symptom> symptom = Optional.of(new Symptom(status, server, broken));
 
         TrialRecord trial = service(state, new Request(at * MILLI, (at + 100) * MILLI, ended, 0, attempts, symptom, 0));
@@ -281,6 +285,27 @@ class LiveCausesTest {
         TrialRecord trial = service(next, new Request(1_500 * MILLI, 1_501 * MILLI, Ended.REJECTED, 0, 1, refused, 0));
 
         assertThat(trial.causes()).extracting(count -> count.cause().name()).containsExactly("crashed-server");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CRASHED, all-down", "FAILING, all-down", "SLOWED, no-server", "ERRING, no-server"})
+    void allServersAreDownOnlyIfNoneCanServe(ServerState state, String cause) {
+        action(1_000, ControllerAction.What.CONDITION, "api-s1", state.name());
+
+        TrialRecord trial =
+                service(state, new Request(1_500 * MILLI, 1_501 * MILLI, Ended.UNROUTED, 0, 1, Optional.empty(), 0));
+
+        assertThat(trial.causes()).extracting(count -> count.cause().name()).containsExactly(cause);
+    }
+
+    @Test
+    void aConditionHasTheStatesOfAllItsFaults() {
+        Condition all = Condition.of(
+                List.of(new Trouble.Slow(2), new Trouble.Errors(0.5), new Trouble.Leak(0.5), new Trouble.BlackHole()));
+
+        assertThat(ServerState.of(all))
+                .containsExactly(ServerState.SILENT, ServerState.LEAKING, ServerState.ERRING, ServerState.SLOWED);
+        assertThat(ServerState.of(Condition.WELL)).containsExactly(ServerState.WELL);
     }
 
     @Test
