@@ -17,6 +17,9 @@ import java.util.function.Predicate;
 final class CounterTotals {
     private final Map<String, SortedMap<String, NavigableMap<Long, Long>>> byProcess = new TreeMap<>();
 
+    /** By process: its readings of {@link CounterReading#HELD}. */
+    private final Map<String, NavigableMap<Long, Long>> held = new TreeMap<>();
+
     private CounterTotals() {}
 
     /** Returns the counters of a trial. */
@@ -24,6 +27,9 @@ final class CounterTotals {
         CounterTotals counts = new CounterTotals();
         Map<String, List<CounterReading>> readings = new TreeMap<>();
         for (CounterReading reading : data.counted()) {
+            counts.held
+                    .computeIfAbsent(reading.process(), name -> new TreeMap<>())
+                    .put(reading.nanos() - data.beganNanos(), reading.counters().getOrDefault(CounterReading.HELD, 0L));
             SortedMap<String, Long> used = new TreeMap<>(reading.counters());
             used.keySet().removeIf(name -> !CounterReading.isUsed(name));
             readings.computeIfAbsent(reading.process(), name -> new ArrayList<>())
@@ -91,6 +97,11 @@ final class CounterTotals {
             }
         }
         return sum;
+    }
+
+    /** Returns the number of requests at a server, at a time since the trial began. */
+    double held(String process, long sinceBegan) {
+        return at(held.get(process), sinceBegan);
     }
 
     /** Returns the names of counters with this prefix, without it. */

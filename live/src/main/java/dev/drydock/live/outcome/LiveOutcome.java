@@ -1,6 +1,7 @@
 package dev.drydock.live.outcome;
 
 import dev.drydock.record.Ending;
+import dev.drydock.record.FaultBand;
 import dev.drydock.record.History;
 import dev.drydock.record.Measures;
 import dev.drydock.record.Operation;
@@ -46,9 +47,7 @@ public final class LiveOutcome {
         this.counts = CounterTotals.of(data);
         this.costs = new GroupCosts(counts, data.nodes());
         this.replay = new Replay(data, costs);
-        for (int i = 0; i < data.services().size(); i++) {
-            services.add(new ServiceOutcome(data.services().get(i), counts, data, DisplayNames.prefix(data, i)));
-        }
+
         this.trial = outcome();
     }
 
@@ -100,6 +99,14 @@ public final class LiveOutcome {
     private TrialOutcome outcome() {
         events.stream().filter(event -> event.time() <= window.endNanos()).forEach(replay::replay);
         List<Ending> endings = replay.ending(window.endNanos()).stream().toList();
+        for (int i = 0; i < data.services().size(); i++) {
+            services.add(new ServiceOutcome(
+                    data.services().get(i),
+                    counts,
+                    data,
+                    DisplayNames.prefix(data, i),
+                    replay.isInTrouble(window.endNanos())));
+        }
         events.stream().filter(event -> event.time() > window.endNanos()).forEach(replay::replay);
         replay.begin();
         long end = Math.max(
@@ -182,7 +189,12 @@ public final class LiveOutcome {
         if (!services.isEmpty() && measures.containsKey(Measures.OVERLOADED)) {
             measures.put(Measures.OVERLOADED_OPERATIONS, measures.remove(Measures.OVERLOADED));
         }
-        services.forEach(service -> service.measure(measures));
+        List<FaultBand> passing = new ArrayList<>(
+                data.services().stream().anyMatch(served -> served.calls().toGroup())
+                        ? replay.passing(window.endNanos())
+                        : List.of());
+        services.forEach(service -> passing.addAll(service.passing()));
+        services.forEach(service -> service.measure(measures, passing));
         TenantUse.measure(data.tenants(), measures);
         return measures;
     }

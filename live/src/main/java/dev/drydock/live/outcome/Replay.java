@@ -142,6 +142,18 @@ final class Replay {
         return beganNanos - bootNanos;
     }
 
+    /** Returns true if the events so far leave a group that cannot answer. */
+    boolean isInTrouble(long now) {
+        return !nodes.isEmpty() && condition.trouble(now) != null;
+    }
+
+    /** Returns the faults of the group that were over by the end of the load. */
+    List<FaultBand> passing(long end) {
+        return course.bands(end).stream()
+                .filter(band -> band.untilNanos() < end && band.disruption().target() != Disruption.Target.SERVERS)
+                .toList();
+    }
+
     /** Returns the verdict on progress; empty without clients. */
     Optional<Verdict> progress(long end) {
         if (ClientProgress.hasHalted(condition, ownHalts::containsKey)) {

@@ -8,6 +8,8 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** What faults did to the servers of a live service over time. */
 final class ServerHistory {
@@ -50,6 +52,12 @@ final class ServerHistory {
                 .mapToLong(event -> Math.max(asked, event.nanos() - data.beganNanos()))
                 .min()
                 .orElse(Long.MAX_VALUE);
+    }
+
+    /** Returns true if any server had such a state between two times since the start of the run. */
+    boolean any(Predicate<ServerState> wanted, long from, long until) {
+        return IntStream.range(0, changes.size())
+                .anyMatch(server -> during(server, from, until).stream().anyMatch(wanted));
     }
 
     /** Returns the states that a server, from 0, had between two times since the start of the run, from the worst. */

@@ -23,6 +23,11 @@ public enum ServerState {
         this.kind = kind;
     }
 
+    /** Returns true if a server in this state answers what it accepts, if only with errors. */
+    boolean isInService() {
+        return compareTo(SILENT) > 0;
+    }
+
     /** Returns true if no request succeeds in this state. */
     boolean servesNothing() {
         return compareTo(FAILING) <= 0;

@@ -3,6 +3,7 @@ package dev.drydock.live.outcome;
 import dev.drydock.live.outcome.TrialData.Request;
 import dev.drydock.live.outcome.TrialData.Served;
 import dev.drydock.live.outcome.TrialData.Server;
+import dev.drydock.record.FaultBand;
 import dev.drydock.record.Measures;
 import dev.drydock.record.SeriesPoint;
 import dev.drydock.record.ServerLoad;
@@ -16,8 +17,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /** The measures of one service. */
@@ -29,6 +34,10 @@ final class ServiceOutcome {
     private final ServiceStats stats;
     private final CallStats calls;
     private final boolean hasServerTimes;
+    private final ServerHistory history;
+
+    /** The time of the step that is being replayed. */
+    private long now;
 
     /**
      * The beginning or the end of a request, or, without a request, of the measured period. The rank orders steps at
@@ -42,20 +51,44 @@ final class ServiceOutcome {
 
     /**
      * @param prefix of the names of measures: empty, or the service's name and a dot
+     * @param groupInTrouble true if the group could not answer when the load ended
      */
-    ServiceOutcome(Served served, CounterTotals counts, TrialData data, String prefix) {
+    ServiceOutcome(Served served, CounterTotals counts, TrialData data, String prefix, boolean groupInTrouble) {
         this.served = served;
         this.counts = counts;
         this.window = data.window();
         this.prefix = prefix;
         this.hasServerTimes = !wasPaused(served, data.actions());
+        this.history = new ServerHistory(served, data);
         this.stats = new ServiceStats(window);
         this.calls = new CallStats(window);
         if (served.calls().toGroup()) {
             stats.watchOutages();
         }
+        stats.watchServers(this::atServers);
+        stats.markStateAtEnd((groupInTrouble && served.calls().toGroup()) || endsFaulty(served, data), false);
         steps().forEach(this::replay);
         calls.wasted(Math.round(growth(this::isServer, CounterReading.WASTED)));
+    }
+
+    /** Returns true if a server of a service, or of one that it called, did not answer or was slowed when the load ended. */
+    private static boolean endsFaulty(Served served, TrialData data) {
+        long end = data.window().endNanos();
+        Set<String> callees = served.calls().made().stream()
+                .flatMap(call -> call instanceof MadeCall.ToService sent ? Stream.of(sent.callee()) : Stream.empty())
+                .collect(Collectors.toSet());
+        return new ServerHistory(served, data)
+                        .any(state -> !state.isInService() || state == ServerState.SLOWED, end, end)
+                || data.services().stream()
+                        .anyMatch(other -> callees.contains(other.service()) && endsFaulty(other, data));
+    }
+
+    /** Returns the number of requests at the servers that answer, whether or not their callers still wait. */
+    private long atServers() {
+        return Math.round(IntStream.range(0, served.servers().size())
+                .filter(server -> history.during(server, now, now).stream().allMatch(ServerState::isInService))
+                .mapToDouble(server -> counts.held(served.servers().get(server).process(), now))
+                .sum());
     }
 
     /** The counters of a paused server stand still, and it notices closed connections only afterwards. */
@@ -89,7 +122,7 @@ final class ServiceOutcome {
     }
 
     private void replay(Step step) {
-        long now = step.time();
+        now = step.time();
         Request request = step.request();
         switch (step.rank()) {
             case Step.BEGIN -> {
@@ -103,11 +136,11 @@ final class ServiceOutcome {
                 calls.ended(request.arrivedNanos(), request.attempts(), request.ended());
                 stats.ended(now, request.arrivedNanos(), request.waitedNanos(), request.ended());
             }
-            default -> mark(now);
+            default -> mark();
         }
     }
 
-    private void mark(long now) {
+    private void mark() {
         double busy = counts.sum(this::isServer, CounterReading.BUSY, now);
         long openings = Math.round(counts.sum(this::isBalancer, CounterReading.BREAKER_OPENINGS, now));
         if (now == window.endNanos()) {
@@ -119,10 +152,18 @@ final class ServiceOutcome {
         }
     }
 
-    void measure(Map<String, Double> measures) {
+    /** Returns its faults and spikes that were over by the end of the load. */
+    List<FaultBand> passing() {
+        return served.passing().apply(stats::fallsShortOf);
+    }
+
+    /** @param passing the faults and spikes of the whole trial that can explain a backlog */
+    void measure(Map<String, Double> measures, List<FaultBand> passing) {
         stats.measure(prefix, measures);
         stats.measureRecovery(prefix, measures);
-        if (stats.backlogGrows(true)) {
+        boolean overloaded = stats.backlogGrows(true) && !stats.isExplainedBy(passing);
+        measures.replace(prefix + Measures.OVERLOADED, overloaded ? 1.0 : 0.0);
+        if (overloaded) {
             measures.replace(prefix + Measures.RECOVERED, 0.0);
         }
         calls.measure(prefix, measures);

@@ -4,6 +4,7 @@ import dev.drydock.live.process.LiveEvent;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Tuning;
 import dev.drydock.protocol.balance.Ended;
+import dev.drydock.record.FaultBand;
 import dev.drydock.record.Operation;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.Track;
@@ -11,6 +12,8 @@ import dev.drydock.record.course.Window;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.DoublePredicate;
+import java.util.function.Function;
 
 /**
  * Everything recorded in one live trial, in no particular order. Times of processes and of the controller ({@link
@@ -137,6 +140,7 @@ public record TrialData(
      * @param offered number of requests that were to be sent
      * @param workload whose replicas its servers are, if they are containers
      * @param calls of its servers
+     * @param passing finds its faults and spikes that are over by the end of the load, given which rates were too much for it
      */
     public record Served(
             String service,
@@ -145,7 +149,8 @@ public record TrialData(
             List<String> balancers,
             long offered,
             Optional<String> workload,
-            Calls calls) {
+            Calls calls,
+            Function<DoublePredicate, List<FaultBand>> passing) {
         /** How long clients wait for an answer. */
         public static final long PATIENCE_NANOS = 30_000_000_000L;
 

@@ -220,7 +220,8 @@ class LiveCausesTest {
                 List.of("api-b1"),
                 requests.length,
                 Optional.empty(),
-                TrialData.Calls.NONE);
+                TrialData.Calls.NONE,
+                tooMuch -> List.of());
         return LiveOutcome.of(new TrialData(
                         1,
                         1,
@@ -343,7 +344,8 @@ class LiveCausesTest {
                 List.of(),
                 requests.length,
                 Optional.empty(),
-                new TrialData.Calls(calls, true, true)));
+                new TrialData.Calls(calls, true, true),
+                tooMuch -> List.of()));
     }
 
     @Test

@@ -211,7 +211,8 @@ class LiveOutcomeTest {
                 List.of("api-b1"),
                 requests.size(),
                 Optional.empty(),
-                TrialData.Calls.NONE);
+                TrialData.Calls.NONE,
+                tooMuch -> List.of());
         List<CounterReading> counted = List.of(
                 counted(
                         "api-s1",

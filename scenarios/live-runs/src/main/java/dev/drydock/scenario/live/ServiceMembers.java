@@ -29,6 +29,7 @@ import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.random.RandomStreams;
 import dev.drydock.sim.service.balancer.Zones;
 import dev.drydock.sim.service.fault.ServerFaults;
+import dev.drydock.sim.service.load.Disturbances;
 import dev.drydock.sim.service.spec.BalancerSpec;
 import dev.drydock.sim.service.spec.ContainerServers;
 import dev.drydock.sim.service.spec.InformationSpec;
@@ -373,6 +374,7 @@ final class ServiceMembers {
                 balancerNames(),
                 load.map(clients -> clients.offered(direct)).orElse(0L) + called.size(),
                 spec.servers().containers().map(ContainerServers::workload),
-                reports.of(spec));
+                reports.of(spec),
+                new Disturbances(spec, measure.durationNanos())::passing);
     }
 }
