@@ -68,7 +68,7 @@ final class ServiceOutcome {
         stats.watchServers(this::atServers);
         stats.markStateAtEnd((groupInTrouble && served.calls().toGroup()) || endsFaulty(served, data), false);
         steps().forEach(this::replay);
-        calls.wasted(Math.round(growth(this::isServer, CounterReading.WASTED)));
+        calls.wasted(Math.round(growth(process -> isServer(process) || isBalancer(process), CounterReading.WASTED)));
     }
 
     /** Returns true if a server of a service, or of one that it called, did not answer or was slowed when the load ended. */

@@ -26,6 +26,9 @@ final class Job {
     /** How long its work took, without its calls. */
     long worked;
 
+    /** How long it has had a core, once it has left that. */
+    long spent;
+
     long begun;
     long waited;
     State state = State.WAITING;

@@ -52,6 +52,9 @@ final class JobQueue {
         /** A job must be answered. */
         void left(Job job, Ended ended);
 
+        /** The answer to a job is lost. */
+        default void lost(Job job) {}
+
         /** The server has become empty, and is in a condition to report it. */
         void idle();
     }
@@ -169,6 +172,7 @@ final class JobQueue {
     private void answer(Job job, Ended ended) {
         if (condition.losesAnswer(random)) {
             job.state = Job.State.HELD;
+            listener.lost(job);
         } else {
             leave(job, ended);
         }
@@ -177,6 +181,7 @@ final class JobQueue {
     /** Frees a job's core and starts the next jobs. Returns those that are refused when their turn comes. */
     private List<Job> release(Job job) {
         running.remove(job);
+        job.spent = world.now() - job.begun;
         occupancy.busy(-1, world.now());
         List<Job> refused = new ArrayList<>();
         while (waiting.size() > 0 && running.size() < part.cores()) {

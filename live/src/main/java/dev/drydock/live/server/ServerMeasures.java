@@ -57,9 +57,13 @@ final class ServerMeasures {
         }
     }
 
-    /** Counts a request whose client stopped waiting, and the core time spent on it. */
-    void withdrawn(long nanos) {
+    /** Counts a request whose client stopped waiting. */
+    void withdrawn() {
         withdrawn++;
+    }
+
+    /** Adds core time that was spent on an answer that nobody gets. */
+    void wasted(long nanos) {
         wastedNanos += nanos;
     }
 

@@ -178,12 +178,12 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
         open++;
         exchange.onDisconnect(() -> {
             open--;
-            measures.withdrawn(
-                    switch (job.state) {
-                        case IN_SERVICE, CALLING, AWAY -> onCore(job);
-                        default -> 0;
-                    });
             queue.withdraw(job);
+            measures.withdrawn();
+            // After a crash, the client still needed the answer.
+            if (!queue.condition().down()) {
+                wasted(job);
+            }
         });
         queue.arrive(job);
     }
@@ -204,9 +204,20 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
         });
     }
 
-    /** Returns how long a job that has begun has had its core. */
-    private long onCore(Job job) {
-        return job.state == Job.State.IN_SERVICE || part.calls().holdsCore() ? loop.now() - job.begun : job.worked;
+    /** Counts the time of a request on a core as wasted, once. */
+    private void wasted(Job job) {
+        if (!job.check && !job.isCost()) {
+            measures.wasted(job.spent);
+            job.spent = 0;
+        }
+    }
+
+    /** A caller with a deadline will give the request up, but need not say so. */
+    @Override
+    public void lost(Job job) {
+        if (job.deadline != Long.MAX_VALUE) {
+            wasted(job);
+        }
     }
 
     private void load(Exchange exchange) throws HttpException {
@@ -241,9 +252,9 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
         if (queue.condition().speaks()) {
             WorkHeaders.writeLoad(queue.load(), headers);
         }
-        headers.with(WorkHeaders.WAITED, job.waited);
+        headers.with(WorkHeaders.WAITED, job.waited).with(WorkHeaders.WORKED, job.spent);
         switch (ended) {
-            case OK -> job.exchange.answer(200, headers.with(WorkHeaders.WORKED, onCore(job)), signature);
+            case OK -> job.exchange.answer(200, headers, signature);
             case REJECTED -> job.exchange.answer(503, headers, signature);
             default -> job.exchange.answer(500, headers, signature);
         }

@@ -79,6 +79,14 @@ class ServiceOutcomeTest {
     }
 
     @Test
+    void workIsWastedWhetherOrNotTheServerWasTold() {
+        reads(END, "api-s1", Map.of(CounterReading.BUSY, 100L, CounterReading.WASTED, 20L));
+        reads(END, "api-b1", Map.of(CounterReading.WASTED, 30L));
+
+        assertThat(measures(service("api", requests(Ended.OK, at -> at)))).containsEntry(Measures.WASTED_WORK, 0.5);
+    }
+
+    @Test
     void aBacklogThatAPassingFaultExplainsIsNoOverload() {
         Served api = service("api", requests(Ended.OK, at -> at < END / 2 ? at + 10 : END + 10));
         assertThat(measures(api)).containsEntry(Measures.OVERLOADED, 1.0).containsEntry(Measures.RECOVERED, 0.0);

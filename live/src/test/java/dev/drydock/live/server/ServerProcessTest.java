@@ -8,6 +8,7 @@ import dev.drydock.balance.limit.FixedLimit;
 import dev.drydock.engine.server.Condition;
 import dev.drydock.engine.server.Discipline;
 import dev.drydock.engine.server.Trouble;
+import dev.drydock.live.http.WorkHeaders;
 import dev.drydock.live.plan.CallsPlan;
 import dev.drydock.live.plan.HttpLimits;
 import dev.drydock.live.plan.Plans;
@@ -170,6 +171,21 @@ class ServerProcessTest {
         taken.forEach(each -> each.cancel(true));
         harbour.awaitCounter(server, "requests.withdrawn", 2);
         assertThat(waited(harbour.work(server.at(), MILLI).get())).isNotNegative();
+    }
+
+    @Test
+    void aLostAnswerIsWastedWorkButARequestThatACrashDropsIsNot() throws Exception {
+        TestProcess server = harbour.start(with(1, 1, Optional.empty(), Manner.SLEEP));
+        CompletableFuture<HttpResponse<String>> dropped = harbour.work(server.at(), VERY_LONG);
+        harbour.awaitCounter(server, "requests", 1);
+        setTroubles(server, new Trouble.Crash(false));
+        TestServers.await(dropped::isDone);
+        assertThat(harbour.counter(server, "wasted.nanos")).isZero();
+
+        setTroubles(server, new Trouble.Leak(1));
+        var unused = harbour.work(
+                server.at(), 5 * MILLI, WorkHeaders.DEADLINE, Long.toString(System.nanoTime() + VERY_LONG));
+        harbour.awaitCounter(server, "wasted.nanos", 5 * MILLI);
     }
 
     @Test
