@@ -129,7 +129,8 @@ final class ServiceOutcome {
                 stats.began(now);
                 if (request.endedNanos() == Long.MAX_VALUE) {
                     stats.unanswered(now, Served.PATIENCE_NANOS);
-                    calls.unanswered(now, request.attempts());
+                    // Only an answer tells the number of attempts.
+                    calls.unanswered(now, Math.max(1, request.attempts()));
                 }
             }
             case Step.END -> {

@@ -86,6 +86,7 @@ final class JobQueue {
         switch (condition.receive(random)) {
             case REFUSED -> leave(job, Ended.REJECTED);
             case FAILED -> {
+                count(job);
                 reportIfIdle();
                 leave(job, Ended.FAILED);
             }
@@ -108,11 +109,15 @@ final class JobQueue {
 
     private void enter(Job job) {
         occupancy.enter(world.now());
-        requestsTaken += job.isCost() || job.check ? 0 : 1;
+        count(job);
         if (job.isCost()) {
             probeCosts++;
         }
         job.beside = requests();
+    }
+
+    private void count(Job job) {
+        requestsTaken += job.isCost() || job.check ? 0 : 1;
     }
 
     private void admit(Job job) {
@@ -318,7 +323,7 @@ final class JobQueue {
         return Math.round(work / (part.speed() * part.cores()));
     }
 
-    /** Returns the total number of accepted requests, without health checks. */
+    /** Returns the total number of requests that it accepted or failed at once, without health checks. */
     long requestsTaken() {
         return requestsTaken;
     }

@@ -87,6 +87,13 @@ class ServiceOutcomeTest {
     }
 
     @Test
+    void aRequestWithoutAnAnswerHadAnAttempt() {
+        Request never = new Request(MILLI, Long.MAX_VALUE, Ended.TIMED_OUT, 0, 0, Optional.empty(), 0);
+
+        assertThat(measures(service("api", List.of(never)))).containsEntry(Measures.ATTEMPTS, 1.0);
+    }
+
+    @Test
     void aBacklogThatAPassingFaultExplainsIsNoOverload() {
         Served api = service("api", requests(Ended.OK, at -> at < END / 2 ? at + 10 : END + 10));
         assertThat(measures(api)).containsEntry(Measures.OVERLOADED, 1.0).containsEntry(Measures.RECOVERED, 0.0);

@@ -230,7 +230,8 @@ class ServerProcessTest {
         assertThat(harbour.read(server.at(), "/load").statusCode()).isEqualTo(503);
         setTroubles(server, new Trouble.BlackHole());
         CompletableFuture<HttpResponse<String>> never = harbour.work(server.at(), MILLI);
-        harbour.awaitCounter(server, "requests", 1);
+        // The request that failed counts too.
+        harbour.awaitCounter(server, "requests", 2);
         setTroubles(server);
         assertThat(harbour.work(server.at(), MILLI).get().statusCode()).isEqualTo(200);
         assertThat(never).isNotDone();
