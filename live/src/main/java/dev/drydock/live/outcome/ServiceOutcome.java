@@ -99,12 +99,18 @@ final class ServiceOutcome {
                         .anyMatch(server -> server.process().equals(action.subject())));
     }
 
+    /** A server cannot tell how long a request had waited for it to thaw. */
+    private boolean hasWaits() {
+        return !history.any(ServerState.FROZEN::equals, window.warmupNanos(), window.endNanos());
+    }
+
     /** Returns a sentence if measures are missing because of a fault. */
     Optional<String> note() {
         return hasServerTimes
                 ? Optional.empty()
-                : Optional.of("A server of " + served.service()
-                        + " was frozen, so utilisation, imbalance and wasted work are not measured.");
+                : Optional.of(
+                        "A server of " + served.service() + " was frozen, so " + (hasWaits() ? "" : "waiting time, ")
+                                + "utilisation, imbalance and wasted work are not measured.");
     }
 
     private List<Step> steps() {
@@ -167,6 +173,9 @@ final class ServiceOutcome {
         if (overloaded) {
             measures.replace(prefix + Measures.RECOVERED, 0.0);
         }
+        if (!hasWaits()) {
+            measures.keySet().removeIf(name -> name.startsWith(prefix + Measures.WAIT + "."));
+        }
         calls.measure(prefix, measures);
         if (!hasServerTimes || !counts.knows(this::isServer, CounterReading.WASTED)) {
             measures.remove(prefix + Measures.WASTED_WORK);
@@ -208,7 +217,9 @@ final class ServiceOutcome {
 
     void latencies(SortedMap<String, Histogram> latencies) {
         latencies.put(prefix + Measures.SOJOURN, stats.sojourn());
-        latencies.put(prefix + Measures.WAIT, stats.waiting());
+        if (hasWaits()) {
+            latencies.put(prefix + Measures.WAIT, stats.waiting());
+        }
     }
 
     List<SeriesPoint> series() {

@@ -93,6 +93,15 @@ class ServiceOutcomeTest {
         assertThat(measures(service("api", List.of(never)))).containsEntry(Measures.ATTEMPTS, 1.0);
     }
 
+    @ParameterizedTest
+    @CsvSource({"FROZEN, false", "CRASHED, true"})
+    void theWaitForAFrozenServerIsUnknown(String state, boolean measured) {
+        becomes(1_000, "api-s1", state);
+
+        assertThat(measures(service("api", requests(Ended.OK, at -> at))).containsKey("wait.max"))
+                .isEqualTo(measured);
+    }
+
     @Test
     void aBacklogThatAPassingFaultExplainsIsNoOverload() {
         Served api = service("api", requests(Ended.OK, at -> at < END / 2 ? at + 10 : END + 10));
