@@ -40,6 +40,8 @@ public record CounterReading(long nanos, String process, SortedMap<String, Long>
     /** The part of it that the scenario asks for. */
     public static final String COMPUTED = "computed.nanos";
 
+    /** Connections that a server closed because it had too many. */
+    public static final String TURNED_AWAY = "connections.turnedAway";
     /** Ejections of servers by a balancer. */
     public static final String EJECTIONS = "ejections";
     /** Openings of circuit breakers. */

@@ -18,6 +18,7 @@ final class ServerMeasures {
     private final Map<Ended, Long> ended = new EnumMap<>(Ended.class);
     private long workNanos;
     private long withdrawn;
+    private long turnedAway;
     private long wastedNanos;
     private long since;
     private double busyBefore;
@@ -62,6 +63,11 @@ final class ServerMeasures {
         withdrawn++;
     }
 
+    /** Counts a connection beyond the limit. */
+    void turnedAway() {
+        turnedAway++;
+    }
+
     /** Adds core time that was spent on an answer that nobody gets. */
     void wasted(long nanos) {
         wastedNanos += nanos;
@@ -80,6 +86,7 @@ final class ServerMeasures {
         counters.put("requests.failed", count(Ended.FAILED));
         counters.put("requests.rejected", count(Ended.REJECTED));
         counters.put("requests.withdrawn", withdrawn);
+        counters.put("connections.turnedAway", turnedAway);
         counters.put("requests.held", (long) queue.requests());
         counters.put("wasted.nanos", wastedNanos);
         counters.put("worked.nanos", workNanos);

@@ -122,14 +122,16 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
         if (begun) {
             loop.execute(pacer::restart);
         }
-        port = HttpPort.open(
-                loop,
-                part.address(),
-                part.limits(),
-                this::handle,
-                (who, why) -> events.emit(What.REFUSED, who + ": " + why));
+        port = HttpPort.open(loop, part.address(), part.limits(), this::handle, this::refused);
         if (begun) {
             events.emit(What.STARTED, "");
+        }
+    }
+
+    private void refused(String who, String why) {
+        events.emit(What.REFUSED, who + ": " + why);
+        if (port != null && port.connections() >= part.limits().connections()) {
+            measures.turnedAway();
         }
     }
 

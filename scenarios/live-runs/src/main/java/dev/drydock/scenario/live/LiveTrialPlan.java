@@ -11,9 +11,11 @@ import dev.drydock.live.fleet.Installation;
 import dev.drydock.live.fleet.ProcessAddress;
 import dev.drydock.live.load.CallLog;
 import dev.drydock.live.load.LoadResults;
+import dev.drydock.live.outcome.CounterReading;
 import dev.drydock.live.outcome.TrialData;
 import dev.drydock.live.outcome.TrialData.Attempted;
 import dev.drydock.live.plan.Address;
+import dev.drydock.live.plan.HttpLimits;
 import dev.drydock.live.plan.LoadBounds;
 import dev.drydock.live.plan.Security;
 import dev.drydock.live.process.LiveEvent;
@@ -243,7 +245,7 @@ final class LiveTrialPlan {
                 .orElse(List.of());
     }
 
-    /** Sentences about what the load generators and calling servers did to the results. */
+    /** Sentences about what the limits of load generators and servers did to the results. */
     List<String> loadWarnings(RunResults collected, ClientReports reports) {
         List<String> warnings = new ArrayList<>(
                 store.map(each -> each.warnings(reports.operations)).orElse(List.of()));
@@ -253,14 +255,22 @@ final class LiveTrialPlan {
                     + " open requests at one balancer or node, and held back further ones. The simulation has no such"
                     + " limit, so latencies and errors can differ. Lower the load, or shorten the timeout.");
         }
+        if (collected.counted().stream()
+                .anyMatch(reading -> reading.counters().getOrDefault(CounterReading.TURNED_AWAY, 0L) > 0)) {
+            warnings.add(
+                    "A server reached its limit of " + HttpLimits.DEFAULT.connections()
+                            + " connections, one for each attempt that it has not answered, and reset further ones. The simulation has no such limit, so errors can differ. Lower the load, or set caller.tell to true.");
+        }
         return warnings;
     }
 
     /** Sentences about keys that do not act as in the simulation. */
     List<String> warnings() {
-        return Stream.concat(
+        return Stream.of(
                         containers.stream().flatMap(each -> each.warnings().stream()),
+                        services.stream().flatMap(each -> each.warning().stream()),
                         KeyWarnings.of(spec, options, store.isPresent() || registry.isPresent()).stream())
+                .flatMap(some -> some)
                 .toList();
     }
 

@@ -197,6 +197,22 @@ class LiveTrialPlanTest {
         assertThat(new LiveTrialPlan(spec, 1, OPTIONS).warnings()).hasSize(warnings);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "jsq, leak, 1",
+        "jsq, blackHole, 1",
+        "jsq, slow, 0",
+        "random, leak, 0",
+        "'jsq, information: { refresh: 10ms }', leak, 0"
+    })
+    void aBalancerThatCannotKnowTheRequestsAtServersGetsAWarning(String balancer, String fault, int warnings) {
+        TrialSpec spec = LiveTrialPlans.spec(
+                "services: { api: { traffic: {}, balancer: { policy: " + balancer + " },",
+                "  servers: { count: 2, faults: [{ " + fault + ": s1 }] } } }");
+
+        assertThat(new LiveTrialPlan(spec, 1, OPTIONS).warnings()).hasSize(warnings);
+    }
+
     @Test
     void aClientHasTheLinksOfANodeAtItsPlace() {
         List<Member> members = planned(LiveTrialPlans.spec(
