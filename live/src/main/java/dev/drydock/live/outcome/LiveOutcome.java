@@ -47,7 +47,6 @@ public final class LiveOutcome {
         this.counts = CounterTotals.of(data);
         this.costs = new GroupCosts(counts, data.nodes());
         this.replay = new Replay(data, costs);
-
         this.trial = outcome();
     }
 

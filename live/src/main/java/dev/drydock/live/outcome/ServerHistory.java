@@ -13,7 +13,6 @@ import java.util.stream.IntStream;
 
 /** What faults did to the servers of a live service over time. */
 final class ServerHistory {
-
     /** By server: its states in the order of time. */
     private final List<List<Change>> changes = new ArrayList<>();
 
