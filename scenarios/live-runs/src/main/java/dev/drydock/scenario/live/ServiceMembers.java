@@ -26,7 +26,6 @@ import dev.drydock.protocol.balance.Policy.Hears;
 import dev.drydock.record.course.Window;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.measure.MeasureSpec;
-import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.random.RandomStreams;
 import dev.drydock.sim.service.balancer.Zones;
 import dev.drydock.sim.service.fault.ServerFaults;
@@ -219,7 +218,7 @@ final class ServiceMembers {
                 spec.balancer().signals().loadWindowNanos(),
                 idle ? balancers : List.of(),
                 HttpLimits.DEFAULT,
-                RandomStream.mix(seed + number),
+                seedOf("server", number),
                 link,
                 calls.of(spec, number, specs.size()));
     }
@@ -241,10 +240,17 @@ final class ServiceMembers {
                 board(),
                 probes(balancer.signals().probes()),
                 HttpLimits.DEFAULT,
-                RandomStream.mix(seed - number),
+                seedOf("balancer", number),
                 link,
                 spec.servers().priorities(),
                 measure.startsRunning());
+    }
+
+    /** Returns a seed that no other process of the trial has. */
+    private long seedOf(String role, int number) {
+        return new RandomStreams(seed)
+                .stream("service/" + spec.streamName() + "/live-" + role + "/" + number)
+                        .nextLong();
     }
 
     private List<ServerPlace> places(int balancer, List<ProcessAddress> servers) {

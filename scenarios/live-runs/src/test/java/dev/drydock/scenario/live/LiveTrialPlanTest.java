@@ -241,6 +241,16 @@ class LiveTrialPlanTest {
                 "    balancer: { policy: random }, calls: [ { service: db" + call + " } ] }"));
     }
 
+    /** Equal seeds would make two services fail the same requests, and send them to the same servers. */
+    @Test
+    void noTwoProcessesDrawTheSameNumbers() {
+        assertThat(system("", "").members().stream()
+                        .map(member -> Plans.json().valueToTree(member.part()).path("seed"))
+                        .filter(seed -> !seed.isMissingNode()))
+                .hasSize(5)
+                .doesNotHaveDuplicates();
+    }
+
     @Test
     void callsGoToTheBalancersOfAServiceAndToTheNodes() {
         List<Member> members = system("", "").members();
