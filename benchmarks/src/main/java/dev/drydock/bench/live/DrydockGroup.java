@@ -60,7 +60,8 @@ final class DrydockGroup extends Group {
                     ClockPlan.TRUE,
                     false,
                     0,
-                    false);
+                    false,
+                    0);
             Path plan = folder.resolve(name + ".json");
             Files.write(plan, Plans.write(new ProcessPlan("race", name, token, controls.get(i), WATCHDOG_NANOS, part)));
             List<String> command = new ArrayList<>(List.of(EtcdRace.java(), "-Xmx1g", "-XX:+UseSerialGC"));

@@ -15,9 +15,6 @@ import java.io.IOException;
 
 /** Serves clients: JSON over HTTP/1.1, on one thread. */
 final class ClientPort implements AutoCloseable {
-    /** Limits for a run's clients; they bound the memory of a port to about 64 MiB. */
-    static final HttpLimits LIMITS = new HttpLimits(1_024, 1_024, 8_192, 64 << 10, 10_000_000_000L);
-
     private final Handler handler;
     private final Loop loop;
     private final HttpPort port;
@@ -55,6 +52,14 @@ final class ClientPort implements AutoCloseable {
             loop.close();
             throw e;
         }
+    }
+
+    /**
+     * Returns the limits for clients that write values of this length. A compare-and-set has two of them. With short
+     * values, the limits bound the memory of a port to about 64 MiB.
+     */
+    static HttpLimits limits(int valueBytes) {
+        return new HttpLimits(1_024, 1_024, 8_192, (64 << 10) + 2 * valueBytes, 10_000_000_000L);
     }
 
     /** Returns the number of open connections. */

@@ -123,7 +123,7 @@ public final class NodeProcess<S, M extends Message> implements AutoCloseable, C
         clients = new ClientPort(
                 part.clients().get(part.self()),
                 this,
-                ClientPort.LIMITS,
+                ClientPort.limits(part.valueBytes()),
                 (who, why) -> context.events().emit(What.REFUSED, who + ": " + why));
         new NodeControl<>(this, environment, transport).registerAll(context.control());
         new NodeMetrics(status, counters, times)

@@ -21,6 +21,7 @@ import tools.jackson.databind.JsonNode;
  * @param trace true to emit every message, timer and write as an event
  * @param firstLeader number of the node that is to win the first election; 0 for any
  * @param blockingDisk true to send nothing while the journal is being written
+ * @param valueBytes length of the values that the run's clients write; 0 if none do
  */
 public record NodePart(
         int self,
@@ -36,7 +37,8 @@ public record NodePart(
         ClockPlan clock,
         boolean trace,
         int firstLeader,
-        boolean blockingDisk)
+        boolean blockingDisk,
+        int valueBytes)
         implements ProcessPart {
 
     /**

@@ -75,6 +75,7 @@ public final class TrainingRun {
                 ClockPlan.TRUE,
                 false,
                 0,
-                false);
+                false,
+                0);
     }
 }

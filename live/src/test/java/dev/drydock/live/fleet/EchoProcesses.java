@@ -43,7 +43,8 @@ public final class EchoProcesses {
                 NodePart.ClockPlan.TRUE,
                 false,
                 0,
-                false);
+                false,
+                0);
         ProcessPlan plan =
                 new ProcessPlan(run, "n" + (index + 1), TOKEN, fleet.address(index, Port.CONTROL), watchdogNanos, part);
         return new FleetProcessSpec(index, plan, 0, 256L << 20, 64L << 20, Optional.empty(), Optional.empty());

@@ -36,6 +36,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Controls a load generator through its control port, with a real group, all in this process. */
 class GroupLoadTest {
     private static final String TOKEN = "a-token-of-enough-characters";
+    private static final int LONGEST_VALUE = 1 << 20;
 
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -91,6 +93,29 @@ class GroupLoadTest {
         }
     }
 
+    @Test
+    @Tag("simulation")
+    void aNodeServesTheLongestRequestOfItsClients(@TempDir Path folder) throws Exception {
+        SortedMap<Integer, Address> clients = ports(1);
+        String value = ".".repeat(LONGEST_VALUE);
+        HttpRequest cas = HttpRequest.newBuilder(URI.create("http://" + clients.get(1) + "/kv/cas"))
+                .POST(HttpRequest.BodyPublishers.ofString(
+                        Plans.json().writeValueAsString(Map.of("key", "k1", "expected", value, "value", value))))
+                .build();
+        AutoCloseable node = node(1, clients, ports(1), folder);
+        try {
+            HangGuard.await(
+                    "an answer",
+                    () -> http.sendAsync(cas, HttpResponse.BodyHandlers.discarding())
+                                    .join()
+                                    .statusCode()
+                            == 200);
+        } finally {
+            node.close();
+            http.close();
+        }
+    }
+
     private boolean isOver(Address control) {
         try {
             return Plans.json()
@@ -125,7 +150,8 @@ class GroupLoadTest {
                 ClockPlan.TRUE,
                 false,
                 0,
-                false);
+                false,
+                LONGEST_VALUE);
         AutoCloseable node =
                 process("n" + self, control, part, (context, it) -> NodeProcess.start(context, (NodePart) it));
         assertThat(ask(control, "/control/begin", "{\"at\":" + System.nanoTime() + "}"))

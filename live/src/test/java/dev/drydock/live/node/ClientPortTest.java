@@ -216,7 +216,7 @@ class ClientPortTest {
     void keepsTheRulesOfHttp() throws Exception {
         prompt = true;
         Address patient = TestPorts.next();
-        try (ClientPort other = new ClientPort(patient, desk, ClientPort.LIMITS, (who, why) -> {})) {
+        try (ClientPort other = new ClientPort(patient, desk, ClientPort.limits(0), (who, why) -> {})) {
             new HttpRules(patient, "/status", "/kv/put", "{\"key\":\"k\",\"value\":\"v\"}", "").hold();
             assertThat(other.connections()).isNotNegative();
         }

@@ -126,7 +126,8 @@ final class NodeProcessGroup implements AutoCloseable {
                 ClockPlan.TRUE,
                 settings.trace(),
                 0,
-                false);
+                false,
+                0);
     }
 
     /** Starts a node. */

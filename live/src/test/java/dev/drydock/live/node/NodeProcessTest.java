@@ -60,7 +60,8 @@ class NodeProcessTest {
                 ClockPlan.TRUE,
                 false,
                 0,
-                false);
+                false,
+                0);
         return new ProcessPlan("test", "n1", TOKEN, control, HangGuard.NANOS, part);
     }
 

@@ -32,7 +32,8 @@ class SelectedProtocolTest {
                 ClockPlan.TRUE,
                 false,
                 0,
-                false);
+                false,
+                0);
     }
 
     @Test

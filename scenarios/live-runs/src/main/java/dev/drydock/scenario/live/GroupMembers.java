@@ -21,6 +21,7 @@ import dev.drydock.sim.node.ClockSpec;
 import dev.drydock.sim.operator.Agenda;
 import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.random.RandomStreams;
+import dev.drydock.sim.workload.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -109,7 +110,8 @@ final class GroupMembers {
                 clock(),
                 trace,
                 group.leaders().isEmpty() ? 0 : group.leaders().getFirst().number(),
-                spec.disk().blocking());
+                spec.disk().blocking(),
+                spec.workload().map(WorkloadSpec::valueBytes).orElse(0));
     }
 
     private static <O extends Record> void requireOwnTimers(ProtocolSpec<?, ?, O> protocol) {

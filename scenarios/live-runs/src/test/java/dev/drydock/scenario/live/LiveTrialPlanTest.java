@@ -59,13 +59,14 @@ class LiveTrialPlanTest {
         RunPlan plan = planned(LiveTrialPlans.spec(
                 "network: { latency: 10ms, loss: 1%, links: [ { from: n1, to: n2, latency: 50ms } ] }",
                 "nodes: { group: { protocol: raft, count: 4, spares: [n4] }, raft: { electionTimeout: 1s..2s } }",
-                "workload: { arrivals: { poisson: 20/s } }"));
+                "workload: { arrivals: { poisson: 20/s }, valueSize: 100KiB }"));
 
         assertThat(plan.members()).extracting(Member::name).containsExactly("n1", "n2", "n3", "n4", "load");
         assertThat(plan.group().orElseThrow().members()).hasSize(3);
         NodePart first = (NodePart) plan.members().getFirst().part();
         assertThat(first.members()).containsExactly(1, 2, 3);
         assertThat(first.peers()).hasSize(4);
+        assertThat(first.valueBytes()).isEqualTo(100 << 10);
         assertThat(first.links().get(2).delay().quantiles()).containsExactly(50_000_000L);
         assertThat(first.links().get(3).delay().quantiles()).containsExactly(10_000_000L);
         assertThat(first.links().get(3).loss()).isEqualTo(0.01);
