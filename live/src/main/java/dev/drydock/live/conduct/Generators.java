@@ -74,7 +74,7 @@ final class Generators {
 
     /** Ends the load now. Returns when it ended, by {@link System#nanoTime}. */
     long end() {
-        long last = 0;
+        long last = System.nanoTime();
         for (Member member : members) {
             JsonNode answer = processes.commands().send(member.name(), "/control/end", Map.of());
             last = Math.max(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
@@ -73,5 +74,12 @@ class EarlyEndTest {
                     throw new InterruptedException("by somebody else");
                 }))
                 .isInstanceOf(InterruptedException.class);
+    }
+
+    @Test
+    void aLoadWithoutGeneratorsEndsWhenItIsStopped() {
+        long before = System.nanoTime();
+
+        assertThat(new Generators(null, null, new RunLog(), List.of()).end()).isBetween(before, System.nanoTime());
     }
 }
