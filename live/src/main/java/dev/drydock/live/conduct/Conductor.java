@@ -226,13 +226,12 @@ public final class Conductor {
             long start = System.nanoTime() + LEAD;
             end.require(() -> begin(plan.members().stream().map(Member::name).toList(), start));
             end.require(() -> callers.begin(start));
-            long loadEnds = start + plan.window().durationNanos();
-            if (!end.goThrough(() -> runLoad(start)) && System.nanoTime() < loadEnds) {
+            if (!end.goThrough(() -> runLoad(start))) {
                 if (System.nanoTime() <= start + plan.window().warmupNanos()) {
                     throw new CancellationException(
                             "the run was stopped during its warm-up, so there is nothing to report");
                 }
-                stopped = OptionalLong.of(Math.min(loadEnds, generators.end()));
+                stopped = OptionalLong.of(generators.end());
             }
             counting.read();
             counting.close();
@@ -456,7 +455,9 @@ public final class Conductor {
                             .use(
                                     watch.samples(),
                                     start + plan.window().warmupNanos(),
-                                    stopped.orElse(start + plan.window().durationNanos())));
+                                    Math.min(
+                                            stopped.orElse(Long.MAX_VALUE),
+                                            start + plan.window().durationNanos())));
         }
 
         private List<LiveRecord.Server> servers() {

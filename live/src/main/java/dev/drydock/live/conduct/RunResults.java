@@ -25,7 +25,7 @@ import java.util.OptionalLong;
  * @param live measurements of the machine and the processes
  * @param use how busy the machine was
  * @param missing planned node faults and operator tasks that did not take place, a few words each
- * @param stoppedNanos when the run was stopped, if that was before the end of its load; empty otherwise
+ * @param stoppedNanos when the run was stopped, if that was before all requests had ended; empty otherwise
  * @param unserved of each balancer that has a registry
  * @param version of the real store, registry or proxy, such as {@code 3.4.23}; empty if there is none or it is not known
  * @param tenants what the containers of the scenario used
@@ -43,4 +43,10 @@ public record RunResults(
         OptionalLong stoppedNanos,
         List<Unserved> unserved,
         String version,
-        List<TenantUse> tenants) {}
+        List<TenantUse> tenants) {
+
+    /** Returns the time from the start until the run was stopped; {@link Long#MAX_VALUE} if it was not. */
+    public long watchedNanos() {
+        return stoppedNanos.isPresent() ? stoppedNanos.getAsLong() - startNanos : Long.MAX_VALUE;
+    }
+}

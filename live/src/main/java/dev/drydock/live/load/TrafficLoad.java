@@ -11,21 +11,23 @@ import dev.drydock.record.Outcome;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** The clients of a balanced service: requests that arrive at given times, or when the previous one has ended. */
 public final class TrafficLoad extends Generator {
-    private static final int SLICE = 4_096;
-
     private final TrafficPart part;
     private final TrafficPart.Script script;
     private final List<Arrived> over = new ArrayList<>();
+    /** The requests in progress, by their identifiers. */
+    private final Map<Long, WorkRequest> open = new LinkedHashMap<>();
     /** Delayed requests. */
     private final ArrayDeque<Due> waiting = new ArrayDeque<>();
 
     private long asked;
     private long done;
-    private int outstanding;
 
     /**
      * A request that is due.
@@ -58,7 +60,7 @@ public final class TrafficLoad extends Generator {
     }
 
     private void admit(Due due) {
-        if (outstanding < part.bounds().outstanding()) {
+        if (open.size() < part.bounds().outstanding()) {
             send(due);
         } else {
             waiting.add(due);
@@ -69,7 +71,6 @@ public final class TrafficLoad extends Generator {
         long number = asked++;
         long now = Math.max(due.intended(), loop.now());
         loop.begun(due.intended(), now);
-        outstanding++;
         int balancer = (int) script.balancers().around(number);
         Address to = part.balancers().get(balancer);
         HeaderText headers = WorkWire.headers(
@@ -77,7 +78,9 @@ public final class TrafficLoad extends Generator {
         long latest = due.intended() + part.patienceNanos();
         WorkRequest.Sent sent = new WorkRequest.Sent(
                 SplitMix.mix(part.service().hashCode()) + number, balancer, due.intended(), now, latest);
-        loop.connections.send(to, new WorkRequest(loop, sent, headers, how -> end(due, how)));
+        WorkRequest request = new WorkRequest(loop, sent, headers, how -> end(due, how));
+        open.put(sent.id(), request);
+        loop.connections.send(to, request);
     }
 
     private String works(long number) {
@@ -89,7 +92,7 @@ public final class TrafficLoad extends Generator {
     }
 
     private void end(Due due, Arrived how) {
-        outstanding--;
+        open.remove(how.id());
         over.add(how);
         loop.metrics.ended(how.how() == Ended.OK ? Outcome.OK : Outcome.FAIL, due.intended(), loop.now());
         if (how.how() == Ended.OK) {
@@ -103,7 +106,7 @@ public final class TrafficLoad extends Generator {
             loop.soon(() -> {
                 if (!waiting.isEmpty()
                         && !loop.hasEnded()
-                        && outstanding < part.bounds().outstanding()) {
+                        && open.size() < part.bounds().outstanding()) {
                     send(waiting.remove());
                 }
             });
@@ -112,12 +115,12 @@ public final class TrafficLoad extends Generator {
 
     @Override
     public Progress progress() {
-        return loop.call(() -> progress(asked, done, over.size() - done, outstanding, waiting.size()));
+        return loop.call(() -> progress(asked, done, over.size() - done, open.size(), waiting.size()));
     }
 
     @Override
     MetricSnapshots metrics() {
-        return loop.metrics.ofService(part.service(), outstanding + waiting.size(), loop.now());
+        return loop.metrics.ofService(part.service(), open.size() + waiting.size(), loop.now());
     }
 
     @Override
@@ -125,8 +128,12 @@ public final class TrafficLoad extends Generator {
         return ResultLine.Head.of("requests", 0, loop);
     }
 
+    /** Returns all requests at once; those in progress as unanswered. */
     @Override
     List<Arrived> lines(int from) {
-        return List.copyOf(over.subList(from, Math.min(over.size(), from + SLICE)));
+        return from > 0
+                ? List.of()
+                : Stream.concat(over.stream(), open.values().stream().map(WorkRequest::unanswered))
+                        .toList();
     }
 }

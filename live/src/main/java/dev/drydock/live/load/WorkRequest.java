@@ -32,21 +32,31 @@ final class WorkRequest extends OutgoingRequest {
     @Override
     public void answered(int status, Headers told, byte[] content) {
         WorkWire.WorkAnswer answer = WorkWire.read(status, told);
-        end(Math.max(sent.at(), loop.now()), answer, answer.how() == Ended.OK ? null : WorkWire.symptom(status, told));
+        then.accept(line(
+                Math.max(sent.at(), loop.now()),
+                answer,
+                answer.how() == Ended.OK ? null : WorkWire.symptom(status, told)));
     }
 
     @Override
     public void failed(boolean refused) {
         long at = Math.max(sent.at(), loop.now());
-        boolean late = at >= sent.latest();
-        end(
-                late ? -1 : at,
-                new WorkWire.WorkAnswer(late ? Ended.TIMED_OUT : Ended.FAILED, 0, 0, null),
-                new Symptom(0, null, late ? null : Symptom.Broken.of(refused)));
+        then.accept(
+                at >= sent.latest()
+                        ? unanswered()
+                        : line(
+                                at,
+                                new WorkWire.WorkAnswer(Ended.FAILED, 0, 0, null),
+                                new Symptom(0, null, Symptom.Broken.of(refused))));
     }
 
-    private void end(long at, WorkWire.WorkAnswer answer, Symptom symptom) {
-        then.accept(new Arrived(
+    /** Returns its line if no answer comes. */
+    Arrived unanswered() {
+        return line(-1, new WorkWire.WorkAnswer(Ended.TIMED_OUT, 0, 0, null), new Symptom(0, null, null));
+    }
+
+    private Arrived line(long at, WorkWire.WorkAnswer answer, Symptom symptom) {
+        return new Arrived(
                 sent.intended(),
                 sent.at(),
                 at,
@@ -56,6 +66,6 @@ final class WorkRequest extends OutgoingRequest {
                 answer.server(),
                 sent.balancer(),
                 symptom,
-                sent.id()));
+                sent.id());
     }
 }

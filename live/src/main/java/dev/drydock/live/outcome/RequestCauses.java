@@ -43,8 +43,7 @@ final class RequestCauses {
     void record(List<Request> measured, String prefix, Recording recording) {
         Population of = new Population(served.service(), "request");
         TimeSplit times = new TimeSplit();
-        Term rest = RequestKind.REST.of(
-                served.service(), served.workload().isPresent() ? RequestKind.IN_CONTAINERS.of() : Term.NOTHING);
+        Term rest = rest();
         List<Term> parts = new ArrayList<>();
         Map<Term, Cause> worded = new LinkedHashMap<>();
         for (Request request : measured) {
@@ -71,6 +70,11 @@ final class RequestCauses {
         times.record(of, prefix + Measures.SOJOURN, part -> Cause.of(parts.get(part)), recording);
     }
 
+    private Term rest() {
+        return RequestKind.REST.of(
+                served.service(), served.workload().isPresent() ? RequestKind.IN_CONTAINERS.of() : Term.NOTHING);
+    }
+
     /** Returns where the time of a request went: into the queue, its calls, and this rest. */
     Map<Term, Long> times(Request request, Term rest) {
         long all = request.awaitedUntil() - request.arrivedNanos();
@@ -90,7 +94,9 @@ final class RequestCauses {
     }
 
     private Term ofSilence(Request request) {
-        return whileFaulty(request, RequestKind.NO_ANSWER.of(Term.time(Served.PATIENCE_NANOS)));
+        return request.patienceNanos() < Served.PATIENCE_NANOS
+                ? RequestKind.STUCK.of(rest())
+                : whileFaulty(request, RequestKind.NO_ANSWER.of(Term.time(Served.PATIENCE_NANOS)));
     }
 
     private Term ofFailure(Request request) {

@@ -134,7 +134,7 @@ final class ServiceOutcome {
             case Step.BEGIN -> {
                 stats.began(now);
                 if (request.endedNanos() == Long.MAX_VALUE) {
-                    stats.unanswered(now, Served.PATIENCE_NANOS);
+                    stats.unanswered(now, request.patienceNanos());
                     // Only an answer tells the number of attempts.
                     calls.unanswered(now, Math.max(1, request.attempts()));
                 }

@@ -171,6 +171,7 @@ public record TrialData(
      * @param attempts number of attempts sent to servers
      * @param symptom empty if it succeeded
      * @param id by which its calls refer to it
+     * @param patienceNanos how long its client would wait
      */
     public record Request(
             long arrivedNanos,
@@ -179,11 +180,39 @@ public record TrialData(
             long waitedNanos,
             int attempts,
             Optional<Symptom> symptom,
-            long id) {
+            long id,
+            long patienceNanos) {
+
+        /** Creates a request with the usual patience. */
+        public Request(
+                long arrivedNanos,
+                long endedNanos,
+                Ended ended,
+                long waitedNanos,
+                int attempts,
+                Optional<Symptom> symptom,
+                long id) {
+            this(arrivedNanos, endedNanos, ended, waitedNanos, attempts, symptom, id, Served.PATIENCE_NANOS);
+        }
+
+        /** Returns what is known of it if the run was stopped at this time: later ends can be the work of the stop. */
+        public Request stoppedAt(long nanos) {
+            return awaitedUntil() <= nanos
+                    ? this
+                    : new Request(
+                            arrivedNanos,
+                            Long.MAX_VALUE,
+                            Ended.TIMED_OUT,
+                            0,
+                            0,
+                            Optional.empty(),
+                            id,
+                            Math.max(0, nanos - arrivedNanos));
+        }
 
         /** Returns when it ended, or its client stopped waiting. */
         long awaitedUntil() {
-            return Math.min(endedNanos, arrivedNanos + Served.PATIENCE_NANOS);
+            return Math.min(endedNanos, arrivedNanos + patienceNanos);
         }
     }
 

@@ -179,6 +179,19 @@ class TrafficLoadTest {
     }
 
     @Test
+    void requestsInProgressArePartOfTheResult() {
+        try (HttpDouble balancer = new HttpDouble(call -> Answer.NOTHING);
+                TrafficLoad load = new TrafficLoad(part(open(3, 1), HangGuard.NANOS, balancer.address()))) {
+            load.begin(System.nanoTime());
+            Runs.await(load, progress -> progress.outstanding() == 3);
+
+            assertThat(Runs.results(load).requests())
+                    .hasSize(3)
+                    .allMatch(each -> each.request().endedNanos() == Long.MAX_VALUE);
+        }
+    }
+
+    @Test
     @Tag("simulation")
     void nothingArrivesAfterALoadWasEnded() {
         try (HttpDouble balancer = new HttpDouble(call -> Answer.of(200, ""));

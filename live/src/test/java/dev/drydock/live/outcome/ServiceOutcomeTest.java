@@ -7,6 +7,7 @@ import dev.drydock.live.outcome.TrialData.Served;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.Measures;
+import dev.drydock.record.TrialOutcome;
 import dev.drydock.record.course.Window;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +57,10 @@ class ServiceOutcomeTest {
     }
 
     private Map<String, Double> measures(Served... services) {
+        return outcome(services).record().measures();
+    }
+
+    private TrialOutcome outcome(Served... services) {
         return LiveOutcome.of(new TrialData(
                         1,
                         1,
@@ -73,9 +78,7 @@ class ServiceOutcomeTest {
                         Optional.empty(),
                         TrialData.Layout.NONE,
                         List.of()))
-                .trial()
-                .record()
-                .measures();
+                .trial();
     }
 
     @Test
@@ -84,6 +87,23 @@ class ServiceOutcomeTest {
         reads(END, "api-b1", Map.of(CounterReading.WASTED, 30L));
 
         assertThat(measures(service("api", requests(Ended.OK, at -> at)))).containsEntry(Measures.WASTED_WORK, 0.5);
+    }
+
+    @Test
+    void aStopFailsNoRequest() {
+        List<Request> stopped = requests(Ended.OK, at -> at + 1_000).stream()
+                .map(each -> each.endedNanos() <= END * MILLI
+                        ? each
+                        : new Request(
+                                each.arrivedNanos(), END * MILLI + 1, Ended.FAILED, 0, 0, Optional.empty(), each.id()))
+                .map(each -> each.stoppedAt(END * MILLI))
+                .toList();
+        TrialOutcome outcome = outcome(service("api", stopped));
+
+        assertThat(outcome.record().measures())
+                .containsEntry(Measures.ERRORS, 0.0)
+                .containsEntry(Measures.UNFINISHED, 19.0 / stopped.size());
+        assertThat(outcome.withUnanswered()).doesNotContainKey(Measures.ERRORS);
     }
 
     @Test

@@ -276,9 +276,7 @@ final class LiveTrialPlan {
 
     /** Duration of the load: as planned, unless the run was stopped. */
     long lastedNanos(RunResults collected) {
-        return collected.stoppedNanos().isPresent()
-                ? collected.stoppedNanos().getAsLong() - collected.startNanos()
-                : measure().durationNanos();
+        return Math.min(collected.watchedNanos(), measure().durationNanos());
     }
 
     /** Collects everything that goes into the record of the run. */

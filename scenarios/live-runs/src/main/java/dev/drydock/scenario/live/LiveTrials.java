@@ -123,7 +123,7 @@ public final class LiveTrials implements TrialRunner {
                     "Trial %d was stopped %.1f s after its beginning. Its measures are of that part; what was under way"
                             + " then counts as of unknown outcome.",
                     number,
-                    plan.lastedNanos(collected) / 1e9);
+                    collected.watchedNanos() / 1e9);
         } else if (stopped && plan.testsDurability() && !isComplete(finalReads)) {
             cut = "Trial " + number + " was stopped after its load, before every key was read back.";
         }

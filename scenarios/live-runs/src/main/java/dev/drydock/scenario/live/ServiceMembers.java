@@ -396,7 +396,9 @@ final class ServiceMembers {
         List<TrialData.Request> called = reports.to(spec.name());
         return new TrialData.Served(
                 spec.name(),
-                Stream.concat(direct.stream(), called.stream()).toList(),
+                Stream.concat(direct.stream(), called.stream())
+                        .map(request -> request.stoppedAt(collected.watchedNanos()))
+                        .toList(),
                 servers,
                 balancerNames(),
                 load.map(clients -> clients.offered(direct)).orElse(0L) + called.size(),

@@ -238,7 +238,7 @@ public enum RequestKind implements CauseKind {
     // What only live runs record, where they cannot see more.
     REST(
             "{service}-rest",
-            "work, {more}network and retries",
+            "work, {more}network and retries|in work, {more}network and retries",
             "on work, {more}the network and retries, which a live run cannot tell apart",
             ""),
     IN_CALLEE("{callee}-call", "calls to {callee}|in calls to {callee}", "in calls to `{callee}`", ""),
