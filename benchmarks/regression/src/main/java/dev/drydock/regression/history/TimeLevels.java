@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  *
  * <p>Each pair of builds has one time: its last clear result, or else its last, in the place of its first. A build's
  * level is that of its baseline times the measured change, unless that is noise, which would add up in a chain. A result
- * that cannot tell its build from the previous one is doubtful, and the search for steps believes its neighbours
+ * that cannot tell its build from the previous one is doubtful, and the search for steps believes the last clear one
  * instead, unless {@link Steps#SHORTEST} results in a row support it.
  */
 final class TimeLevels implements Levels {
@@ -39,6 +39,10 @@ final class TimeLevels implements Levels {
     private record Level(String reference, Point point, double searched, double drawn, double firm, boolean doubtful) {
         private static Level of(String reference, Point point) {
             return new Level(reference, point, point.value(), point.value(), point.value(), false);
+        }
+
+        private boolean suggests(Step step) {
+            return doubtful && Math.abs(searched - step.after()) < Math.abs(searched - step.before());
         }
     }
 
@@ -90,16 +94,16 @@ final class TimeLevels implements Levels {
     }
 
     /**
-     * Returns the values to search for steps. Doubtful ones leave the range of their neighbours only as far as {@link
-     * Steps#SHORTEST} in a row do.
+     * Returns the values to search for steps. Doubtful ones leave the last clear value only as far as {@link
+     * Steps#SHORTEST} in a row do. The next clear value has no say, or a further slowdown could undo an earlier step.
      */
     private static double[] searched(List<Level> scale) {
         double[] values = scale.stream().mapToDouble(Level::searched).toArray();
         int last = 0;
-        for (int next = 1; next < values.length; next++) {
-            if (!scale.get(next).doubtful) {
-                double low = Math.min(values[last], values[next]);
-                double high = Math.max(values[last], values[next]);
+        for (int next = 1; next <= values.length; next++) {
+            if (next == values.length || !scale.get(next).doubtful) {
+                double low = values[last];
+                double high = values[last];
                 for (int i = last + 1; i + Steps.SHORTEST <= next; i++) {
                     Samples row = Samples.of(Arrays.copyOfRange(values, i, i + Steps.SHORTEST));
                     low = Math.min(low, row.max());
@@ -112,6 +116,20 @@ final class TimeLevels implements Levels {
             }
         }
         return values;
+    }
+
+    /** Moves each step back over the doubtful results that are nearer to its new level. */
+    private static List<Step> blamed(List<Step> steps, List<Level> scale) {
+        List<Step> moved = new ArrayList<>();
+        for (Step step : steps) {
+            int earliest = moved.isEmpty() ? 1 : moved.getLast().at() + 1;
+            int at = step.at();
+            while (at > earliest && scale.get(at - 1).suggests(step)) {
+                at--;
+            }
+            moved.add(new Step(at, step.before(), step.after()));
+        }
+        return moved;
     }
 
     /** Adds a point. Its build stays on its first scale, and a doubtful level replaces no other. */
@@ -131,8 +149,12 @@ final class TimeLevels implements Levels {
 
     private Curve curve(String quantity, List<Level> scale, double margin) {
         double[] values = searched(scale);
-        List<Step> steps = NoisySteps.ofTimes(values, margin);
+        List<Step> steps = blamed(NoisySteps.ofTimes(values, margin), scale);
         boolean unclear = scale.stream().anyMatch(each -> Math.abs(each.point.value() / each.searched - 1) > margin);
+        // The newest doubtful results may be the start of a step.
+        for (int i = values.length - 1; i >= 0 && scale.get(i).doubtful; i--) {
+            values[i] = scale.get(i).searched;
+        }
         return new Curve(
                 benchmark,
                 quantity,

@@ -115,6 +115,58 @@ class GeneratedHistoryTest {
         }
     }
 
+    /** Unclear results are far off, and come at any place. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aSlowdownAfterUnclearResultsHidesNoOther(int seed) {
+        random = new Random(seed);
+        for (int run = 0; run < 200; run++) {
+            boolean chain = run % 2 == 0;
+            List<Change> times = new ArrayList<>();
+            double level = 1;
+            for (int build = 1; build <= 24; build++) {
+                double factor = random.nextInt(6) == 0 ? random.nextDouble(1.06, 1.3) : 1;
+                level *= factor;
+                boolean unclear = factor == 1 && random.nextBoolean();
+                double width = unclear ? 0.1 : 0.02;
+                double change = (chain ? factor : level) * random.nextDouble(1 - width, 1 + width) - 1;
+                BuildVerdict clear = change > MARGIN ? BuildVerdict.SLOWER : BuildVerdict.NO_DIFFERENCE;
+                long shown = factor > 1 ? slowdowns(times, chain) : 0;
+                times.add(time(unclear ? BuildVerdict.UNCLEAR : clear, change, width, unclear ? 1 : 6));
+                if (shown > 0) {
+                    assertThat(slowdowns(times, chain)).as("run %d", run).isGreaterThanOrEqualTo(shown);
+                }
+            }
+        }
+    }
+
+    private static long slowdowns(List<Change> times, boolean chain) {
+        TimeLevels levels = new TimeLevels(new Benchmark("A.a", "avgt", new TreeMap<>()));
+        for (int i = 0; i < times.size(); i++) {
+            levels.add("c" + (chain ? i : 0), "c" + (i + 1), "", times.get(i));
+        }
+        return levels.curves(Curve.TIME, MARGIN).stream()
+                .flatMap(curve -> curve.steps().stream())
+                .filter(step -> step.change() > 0)
+                .count();
+    }
+
+    @Test
+    void anUnclearSlowdownIsTooFewUntilLaterResultsConfirmIt() throws IOException {
+        for (int build = 1; build <= 26; build++) {
+            truth.add(build < 21 ? 1 : 1.3);
+            baselines.add(0);
+            random = new Random(build);
+            lines.add(build == 21 ? unclear(build, 1) : clear(build, 1));
+            if (build == 21) {
+                assertThat(curve().steps()).isEmpty();
+                assertThat(curve().unsettled()).isTrue();
+            }
+        }
+        planted.add("21");
+        assertTrueSteps("an unclear first result");
+    }
+
     /** Mean bytes differ in every measurement, also of the same build. */
     @ParameterizedTest
     @MethodSource("seeds")
@@ -345,13 +397,16 @@ class GeneratedHistoryTest {
         return line(baselines.get(build), build, BuildVerdict.UNCLEAR, change, width, single ? 1 : 6);
     }
 
-    private static String line(int old, int build, BuildVerdict verdict, double change, double width, int pairs) {
+    private static Change time(BuildVerdict verdict, double change, double width, int pairs) {
         List<Double> values = Collections.nCopies(pairs, change);
-        Change time = new Change(verdict, "cpu", change, change - width, change + width, 0.99, MARGIN, values, 0);
+        return new Change(verdict, "cpu", change, change - width, change + width, 0.99, MARGIN, values, 0);
+    }
+
+    private static String line(int old, int build, BuildVerdict verdict, double change, double width, int pairs) {
         return ResultJson.write(new ComparedBenchmark(
                 new Benchmark("A.a", "avgt", new TreeMap<>()),
                 verdict,
-                Optional.of(time),
+                Optional.of(time(verdict, change, width, pairs)),
                 Optional.empty(),
                 new TreeMap<>(),
                 String.valueOf(old),
