@@ -272,7 +272,6 @@ public final class BenchCommand implements Callable<Integer> {
         List<String> command = new ArrayList<>(List.of("drydock", "bench"));
         command.addAll(options);
         command.add("--accept");
-        command.addAll(flags.words());
         PrintWriter err = spec.commandLine().getErr();
         try (Interruption interruption = new Interruption(err, "Stopped; no counts were written.")) {
             BenchCountsText text = new BenchCountsText(spec.commandLine().getOut(), err, command);

@@ -24,7 +24,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
@@ -139,7 +141,55 @@ final class BenchCounts {
         if (accept) {
             accepted.accepting(findings, java.feature()).write(file);
         }
+        text.acceptWith(accepting(findings));
         return text.summary(findings, file, accept, java, accepted.jdk());
+    }
+
+    /**
+     * Returns JMH's part of the commands that accept these findings. A pattern with --accept would reset the parameters that
+     * the file chose, so the benchmarks that differ are then named, with their values.
+     */
+    List<List<String>> accepting(List<CountFinding> found) {
+        if (isWholeFile()
+                || !hasValuesOfFile()
+                || found.stream()
+                        .map(CountFinding::benchmark)
+                        .allMatch(each -> each.isScenario() || each.params().isEmpty())) {
+            return List.of(flags.words());
+        }
+        Map<String, List<String>> values = new LinkedHashMap<>();
+        for (CountFinding finding : found) {
+            Benchmark benchmark = finding.benchmark();
+            String name = benchmark.isScenario() ? benchmark.name() : "^" + benchmark.name() + "$";
+            if (finding instanceof CountFinding.Changed && !benchmark.isScenario()) {
+                values.putIfAbsent(name, valuesOf(benchmark.name()));
+            } else if (finding instanceof CountFinding.Changed
+                    || finding instanceof CountFinding.New
+                    || finding instanceof CountFinding.Gone) {
+                values.putIfAbsent(name, List.of());
+            }
+        }
+        Map<List<String>, List<String>> names = new LinkedHashMap<>();
+        values.forEach((name, words) ->
+                names.computeIfAbsent(words, any -> new ArrayList<>()).add(name));
+        return names.entrySet().stream()
+                .map(each -> Stream.of(each.getValue(), each.getKey(), flags.without())
+                        .flatMap(List::stream)
+                        .toList())
+                .toList();
+    }
+
+    /** Returns the flags that choose the file's values for a method. A value with a comma can only be an annotation's. */
+    private List<String> valuesOf(String method) {
+        return params(methods().stream()
+                        .filter(each -> each.benchmark().name().equals(method))
+                        .toList())
+                .entrySet()
+                .stream()
+                .filter(each -> each.getValue().stream().noneMatch(value -> value.contains(",")))
+                .flatMap(each -> Stream.of(
+                        "-p", each.getKey().substring(method.length() + 1) + "=" + String.join(",", each.getValue())))
+                .toList();
     }
 
     /** A file is for one version of Java, and scenarios run on Drydock's own. */

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Report on exact counts: one sentence for each benchmark whose counts differ, and how to accept the new ones. */
 final class BenchCountsText {
@@ -30,9 +31,10 @@ final class BenchCountsText {
     private final PrintWriter err;
     private final List<String> command;
     private BenchLabels labels = new BenchLabels(List.of());
+    private List<List<String>> arguments = List.of(List.of());
 
     /**
-     * @param command the command line that accepts the counts
+     * @param command the start of a command line that accepts counts
      */
     BenchCountsText(PrintWriter out, PrintWriter err, List<String> command) {
         this.out = out;
@@ -42,6 +44,11 @@ final class BenchCountsText {
 
     void labels(Collection<Benchmark> benchmarks) {
         labels = new BenchLabels(benchmarks);
+    }
+
+    /** Sets the rest of each command line that is needed to accept the counts. */
+    void acceptWith(List<List<String>> arguments) {
+        this.arguments = List.copyOf(arguments);
     }
 
     void note(String sentence) {
@@ -124,7 +131,9 @@ final class BenchCountsText {
                     + rest);
         } else {
             out.println(others + " of " + findings.size() + " differ from " + file + rest + ". If that is intended:");
-            out.println(command.stream().map(CommandLineText::quoted).collect(Collectors.joining(" ", "    ", "")));
+            arguments.forEach(words -> out.println(Stream.concat(command.stream(), words.stream())
+                    .map(CommandLineText::quoted)
+                    .collect(Collectors.joining(" ", "    ", ""))));
         }
         if (otherJdk) {
             out.println("Allocated bytes were not checked, because the file has those of JDK " + jdk

@@ -3,6 +3,10 @@ package dev.drydock.cli.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.regression.Benchmark;
+import dev.drydock.regression.counts.AcceptedCounts;
+import dev.drydock.regression.counts.CountFinding;
+import dev.drydock.regression.counts.Counted;
+import dev.drydock.regression.counts.Counts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +35,38 @@ class BenchCountsTest {
 
         flags.add("-p", () -> Optional.of("n=2"));
         assertThat(wanted(file, false, flags)).containsOnly(true);
+    }
+
+    @Test
+    void theSuggestedCommandsAcceptWhatWasChecked(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("counts.json"), """
+                {"jdk": 25, "counts": [
+                {"benchmark": "A.a", "params": {"n": "1"}, "counts": {"bytes": 16}},
+                {"benchmark": "A.a", "params": {"n": "2"}, "counts": {"bytes": 16}},
+                {"benchmark": "A.b", "params": {"n": "3"}, "counts": {"bytes": 16}},
+                {"benchmark": "A.c", "counts": {"bytes": 16}},
+                {"benchmark": "A.d", "params": {"n": "4"}, "counts": {"bytes": 16}}]}
+                """);
+        List<Counted> all = AcceptedCounts.read(file).all();
+        Counts any = all.getFirst().counts();
+        List<CountFinding> findings = List.of(
+                new CountFinding.Changed(all.get(0).benchmark(), any, any, new TreeSet<>()),
+                new CountFinding.Same(all.get(1).benchmark(), any),
+                new CountFinding.Same(all.get(2).benchmark(), any),
+                new CountFinding.Changed(all.get(3).benchmark(), any, any, new TreeSet<>()),
+                new CountFinding.Gone(all.get(4).benchmark(), any));
+        BenchFlags flags = new BenchFlags();
+        flags.add("-t", () -> Optional.of("2"));
+        BenchCounts counts = new BenchCounts(file, false, flags, null, null, null);
+        assertThat(counts.accepting(findings)).containsExactly(flags.words());
+
+        flags.addPattern("A");
+        assertThat(counts.accepting(findings))
+                .containsExactly(List.of("^A.a$", "-p", "n=1,2", "-t", "2"), List.of("^A.c$", "^A.d$", "-t", "2"));
+        assertThat(counts.accepting(findings.subList(3, 4))).containsExactly(flags.words());
+
+        flags.add("-p", () -> Optional.of("n=1"));
+        assertThat(counts.accepting(findings)).containsExactly(flags.words());
     }
 
     private static List<Boolean> wanted(Path file, boolean accept, BenchFlags flags) {
