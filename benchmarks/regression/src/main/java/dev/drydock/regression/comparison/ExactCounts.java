@@ -121,14 +121,20 @@ public final class ExactCounts {
     private boolean lowestChanged() {
         Range before = usualBytes(0);
         Range after = usualBytes(1);
-        // A slower build divides JMH's own bytes among fewer operations. Saved results lack that number.
-        double ofJmh = lowestTurns.getFirst().isEmpty() ? 0 : ofJmh(1) - ofJmh(0);
-        return isApart(after.low() - before.high() - Math.max(0, ofJmh), before.high())
-                || isApart(before.low() - after.high() + Math.min(0, ofJmh), after.high());
+        return isApart(after.low() - before.high() - moreOfJmh(1), before.high())
+                || isApart(before.low() - after.high() - moreOfJmh(0), after.high());
     }
 
     private boolean isApart(double gap, double less) {
         return gap >= AllocatedBytes.LEAST && gap > bytesMargin * less;
+    }
+
+    /**
+     * Returns the bytes by which a side may be higher because it is slower, and so divides JMH's own among fewer operations.
+     * Saved results lack that number, so they may differ by all of JMH's bytes.
+     */
+    private double moreOfJmh(int side) {
+        return lowestTurns.getFirst().isEmpty() ? ofJmh(1) : Math.max(0, ofJmh(side) - ofJmh(1 - side));
     }
 
     private double ofJmh(int side) {

@@ -267,6 +267,25 @@ class BuildComparisonTest {
                         == each.benchmark().name().startsWith("0"));
     }
 
+    /** The saved 100 bytes are those of 20 operations in a turn. */
+    @Test
+    void bytesOfJmhAreNoChangeSinceSavedOnes() {
+        for (int operations : new int[] {10, 15, 20, 40}) {
+            for (int threads : new int[] {1, 8}) {
+                for (int more : new int[] {0, 64}) {
+                    race.with(
+                            more + " in " + operations + " of " + threads,
+                            () -> List.of(withJmh(0, operations, threads, 80 + more)));
+                }
+            }
+        }
+
+        assertThat(changesSinceSaved().stream().map(Map::isEmpty))
+                .containsExactlyElementsOf(race.benchmarks().stream()
+                        .map(each -> each.name().startsWith("0"))
+                        .toList());
+    }
+
     /** A turn in which each thread has this many operations, and JMH allocates 400 bytes. */
     private static ProcessTurn withJmh(int side, long operations, int threads, double bytes) {
         double all = bytes + 400.0 / (double) operations;
