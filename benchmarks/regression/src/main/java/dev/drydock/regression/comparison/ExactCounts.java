@@ -36,6 +36,7 @@ public final class ExactCounts {
 
     private final TotalBytes totals = new TotalBytes();
     private boolean savedLowest;
+    private boolean savedMean;
 
     ExactCounts(Benchmark benchmark) {
         bytesMargin = AllocatedBytes.margin(benchmark);
@@ -83,6 +84,7 @@ public final class ExactCounts {
             sides.get(0).remove(AllocatedBytes.NAME);
         }
         savedLowest = !saved.at().isEmpty() && saved.at().compareTo(MEANS_SINCE) < 0;
+        savedMean = saved.counts().values().stream().anyMatch(Count::mean);
     }
 
     /** Adds a count of one side: 0 for the old build, 1 for the new one. */
@@ -106,8 +108,16 @@ public final class ExactCounts {
         });
         all.computeIfPresent(
                 AllocatedBytes.NAME,
-                (name, lowest) -> totals.above(lowest, lowestChanged()).orElse(lowest));
+                (name, lowest) ->
+                        (isBelowSavedMean() ? totals.means() : totals.above(lowest, lowestChanged())).orElse(lowest));
         return all;
+    }
+
+    /** A lowest turn below a mean shows nothing, so the means must decide. */
+    private boolean isBelowSavedMean() {
+        return savedMean
+                && lowestChanged()
+                && usualBytes(1).low() < usualBytes(0).low();
     }
 
     /** Counts that differ by more than chance. */
@@ -161,6 +171,9 @@ public final class ExactCounts {
     }
 
     private boolean bytesChanged(Count count) {
+        if (count.mean() && isBelowSavedMean()) {
+            return totals.differ();
+        }
         Range before = sides.get(0).get(AllocatedBytes.NAME);
         Range after = sides.get(1).get(AllocatedBytes.NAME);
         boolean inLowest = lowestChanged();

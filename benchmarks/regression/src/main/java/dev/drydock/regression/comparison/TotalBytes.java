@@ -60,12 +60,18 @@ final class TotalBytes {
      * either figure, so those that agree with the lowest turn are taken for it.
      */
     Optional<Count> above(Count lowest, boolean lowestChanged) {
-        return Optional.of(pairs)
-                .filter(all -> !all.isEmpty() && (lowestChanged || !saved))
-                .map(all -> new Count(of(Pair::before).value(), of(Pair::after).value(), true))
+        return means().filter(any -> lowestChanged || !saved)
                 .filter(totals -> isAbove(totals.before(), lowest.before())
                         || isAbove(totals.after(), lowest.after())
                         || (!lowestChanged && differ()));
+    }
+
+    /** Returns the totals of both builds; empty if no round has them. */
+    Optional<Count> means() {
+        return pairs.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Count(of(Pair::before).value(), of(Pair::after).value(), true));
     }
 
     private static boolean isAbove(double more, double less) {

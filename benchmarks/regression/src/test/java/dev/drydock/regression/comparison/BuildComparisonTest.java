@@ -89,6 +89,7 @@ class BuildComparisonTest {
     }
 
     private String savedAt = "";
+    private boolean savedMean;
 
     @Test
     void aCountOfZeroIsDifferentWorkToo() {
@@ -486,6 +487,29 @@ class BuildComparisonTest {
     }
 
     @Test
+    void aSavedMeanIsNoFallUnlessTheMeanFalls() {
+        savedMean = true;
+        for (int mean = 82; mean <= 108; mean += 2) {
+            for (int burst : new int[] {0, 4, 8, 12, 40}) {
+                int lowest = mean - burst;
+                if (lowest <= 100) {
+                    race.with(
+                            (mean <= 90 ? "less " : "same ") + mean + " " + burst,
+                            () -> IntStream.range(0, 10)
+                                    .mapToObj(i -> new ProcessTurn(
+                                            0, false, 10_000, 1, 1, lowest + (i == 4 ? 10 * burst : 0), Map.of()))
+                                    .toList());
+                }
+            }
+        }
+
+        assertThat(changesSinceSaved().stream().map(changed -> changed.isEmpty() ? "same" : "less"))
+                .containsExactlyElementsOf(race.benchmarks().stream()
+                        .map(each -> each.name().substring(0, 4))
+                        .toList());
+    }
+
+    @Test
     void aCountThatBeginsToVaryHasChangedIfItLeavesItsValue() {
         race.with("a", GivenRace.pair(1, 100, 0, 70, 0), GivenRace.pair(1, 100, 0, 80, 0))
                 .with("b", GivenRace.pair(1, 100, 0, 8, 0), GivenRace.pair(1, 100, 0, 6, 0));
@@ -532,7 +556,7 @@ class BuildComparisonTest {
                 BuildVerdict.FASTER,
                 Optional.empty(),
                 Optional.empty(),
-                new TreeMap<>(Map.of("bytes", new Count(1, bytes), "events", new Count(1, events))),
+                new TreeMap<>(Map.of("bytes", new Count(1, bytes, savedMean), "events", new Count(1, events))),
                 "older",
                 "old",
                 1,
