@@ -76,16 +76,22 @@ final class NoisySteps {
                             .toArray(),
                     margin);
             if (i > 0) {
-                steps.add(Steps.between(
-                        values,
-                        level,
-                        from,
-                        within.isEmpty() ? until : from + within.getFirst().at()));
+                int end = within.isEmpty() ? until : from + within.getFirst().at();
+                steps.add(jump(values, level, from, end, margin));
             }
             within.forEach(step -> steps.add(new Step(from + step.at(), step.before() - shift, step.after() - shift)));
             level = steps.isEmpty() ? 0 : steps.getLast().at();
         }
         return steps;
+    }
+
+    /** Returns a jump between its levels, or between its nearest values if an unlisted change has blurred the levels. */
+    private static Step jump(double[] values, int from, int at, int until, double margin) {
+        Step whole = Steps.between(values, from, at, until);
+        double size = Math.signum(values[at] - values[at - 1]) * (whole.after() - whole.before());
+        return size > margin * Math.min(whole.before(), whole.after())
+                ? whole
+                : Steps.between(values, Math.max(from, at - Steps.SHORTEST), at, Math.min(until, at + Steps.SHORTEST));
     }
 
     private static Samples part(double[] values, int from, int until) {

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -492,6 +493,25 @@ class ResultHistoryTest {
                 times[times.length - 1] = slowest * random.nextDouble(1, 1.02);
 
                 assertThat(slowdowns(times)).as("run %d", run).isGreaterThanOrEqualTo(shown);
+            }
+        }
+    }
+
+    /** A slowdown is fixed in two parts, and the second is too near for a step of its own. */
+    @Test
+    void aSlowdownStaysOneHoweverLongItsFixLasts() {
+        Random random = new Random(11);
+        for (int run = 0; run < 200; run++) {
+            double slow = random.nextDouble(1.2, 1.5);
+            double fixed = random.nextDouble(0.96, 1.03);
+            double[] times = IntStream.range(0, 20)
+                    .mapToDouble(
+                            i -> (i < 5 ? 1 : i == 5 ? slow : i < 10 ? 1.06 : fixed) * random.nextDouble(0.99, 1.01))
+                    .toArray();
+            for (int length = 10; length <= times.length; length++) {
+                assertThat(NoisySteps.ofTimes(Arrays.copyOf(times, length), MARGIN))
+                        .as(Arrays.toString(times))
+                        .allMatch(step -> step.at() != 5 || step.change() > MARGIN);
             }
         }
     }
