@@ -85,8 +85,14 @@ public record ComparedBenchmark(
      * One count in both builds.
      *
      * @param mean true if it is the mean of turns that differ, and therefore not exact
+     * @param overhead true if bytes differ only because JMH's own are divided among more or fewer operations
      */
-    public record Count(double before, double after, boolean mean) {
+    public record Count(double before, double after, boolean mean, boolean overhead) {
+        /** Creates a count whose difference is the benchmark's. */
+        public Count(double before, double after, boolean mean) {
+            this(before, after, mean, false);
+        }
+
         /** Creates an exact count. */
         public Count(double before, double after) {
             this(before, after, false);

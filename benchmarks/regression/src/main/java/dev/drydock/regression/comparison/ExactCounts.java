@@ -108,9 +108,18 @@ public final class ExactCounts {
         });
         all.computeIfPresent(
                 AllocatedBytes.NAME,
-                (name, lowest) ->
-                        (isBelowSavedMean() ? totals.means() : totals.above(lowest, lowestChanged())).orElse(lowest));
+                (name, lowest) -> (isBelowSavedMean() ? totals.means() : totals.above(lowest, lowestChanged()))
+                        .orElseGet(() -> withOverhead(lowest)));
         return all;
+    }
+
+    /** Marks a difference that JMH's own bytes explain, which a history could not tell from a step. */
+    private Count withOverhead(Count lowest) {
+        double gap = Math.abs(lowest.after() - lowest.before());
+        double less = Math.min(lowest.after(), lowest.before());
+        int higher = lowest.after() > lowest.before() ? 1 : 0;
+        return new Count(
+                lowest.before(), lowest.after(), false, isApart(gap, less) && !isApart(gap - moreOfJmh(higher), less));
     }
 
     /** A lowest turn below a mean shows nothing, so the means must decide. */

@@ -137,9 +137,10 @@ final class CountLevels implements Levels {
         double before = changed ? count.before() : old.measured;
         double drawn = old.point.value();
         // If the environment changed the older build's count, only the ratio is comparable, or near 0 the difference.
-        double value = count.after() + (drawn - before);
+        double after = count.overhead() ? before : count.after();
+        double value = after + (drawn - before);
         if (CountSteps.isStep(0, Math.min(Math.min(drawn, before), Math.abs(drawn - before)), tolerance)) {
-            value = drawn * count.after() / before;
+            value = drawn * after / before;
         }
         Point point = new Point(result.newBuild, result.at, Math.max(Math.min(0, count.after()), value));
         int index = scales.get(old.reference).size();

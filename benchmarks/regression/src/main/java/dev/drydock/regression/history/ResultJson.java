@@ -134,9 +134,12 @@ public final class ResultJson {
             @Json(name = "new") @JsonProperty("new") double newer,
 
             @Json(value = "True if bytes are allocated in bursts, so that these are means and vary.", omitEmpty = true)
-            Boolean mean) {
+            Boolean mean,
+
+            @Json(value = "True if JMH's own bytes explain the difference.", omitEmpty = true)
+            Boolean overhead) {
         Count count() {
-            return new Count(old, newer, Boolean.TRUE.equals(mean));
+            return new Count(old, newer, Boolean.TRUE.equals(mean), Boolean.TRUE.equals(overhead));
         }
     }
 
@@ -145,8 +148,13 @@ public final class ResultJson {
         Optional<Change> time = result.time();
         SortedMap<String, Sides> counts = new TreeMap<>();
         result.counts()
-                .forEach((name, count) ->
-                        counts.put(name, new Sides(count.before(), count.after(), count.mean() ? true : null)));
+                .forEach((name, count) -> counts.put(
+                        name,
+                        new Sides(
+                                count.before(),
+                                count.after(),
+                                count.mean() ? true : null,
+                                count.overhead() ? true : null)));
         Sides bytes = counts.remove(AllocatedBytes.NAME);
         SortedMap<String, Other> parts = new TreeMap<>();
         result.parts().forEach((name, change) -> parts.put(name, other(change, change.margin())));

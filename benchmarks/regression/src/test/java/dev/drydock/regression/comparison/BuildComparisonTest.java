@@ -15,6 +15,10 @@ import dev.drydock.regression.comparison.BenchmarkOutcome.Broken;
 import dev.drydock.regression.comparison.BenchmarkOutcome.Compared;
 import dev.drydock.regression.comparison.GivenRace.Given;
 import dev.drydock.regression.decision.DecisionRule;
+import dev.drydock.regression.history.ResultFile;
+import dev.drydock.regression.history.ResultHistory;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +28,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The loop over benchmarks, with the turns of the pairs given. */
 class BuildComparisonTest {
@@ -248,7 +253,7 @@ class BuildComparisonTest {
     }
 
     @Test
-    void bytesOfJmhAreNoChangeAtAnySpeed() {
+    void bytesOfJmhAreNoChangeAtAnySpeed(@TempDir Path folder) throws IOException {
         for (int operations : new int[] {4, 5, 40, 41}) {
             for (int threads : new int[] {1, 8}) {
                 for (int more : new int[] {0, 200}) {
@@ -263,9 +268,17 @@ class BuildComparisonTest {
             }
         }
 
-        assertThat(run())
-                .allMatch(each -> ((Compared) each).changed().isEmpty()
-                        == each.benchmark().name().startsWith("0"));
+        ResultFile file = ResultFile.of(folder.resolve("results.jsonl"));
+        for (BenchmarkOutcome each : run()) {
+            assertThat(((Compared) each).changed().isEmpty())
+                    .isEqualTo(each.benchmark().name().startsWith("0"));
+            file.add(((Compared) each).result());
+        }
+        assertThat(ResultHistory.read(file.path(), 0.03, any -> true).curves())
+                .filteredOn(curve -> !curve.isTime())
+                .hasSize(16)
+                .allMatch(curve ->
+                        curve.steps().isEmpty() == curve.benchmark().name().startsWith("0"));
     }
 
     /** The saved 100 bytes are those of 20 operations in a turn. */
