@@ -9,6 +9,7 @@ import dev.drydock.record.LiveComparison.Status;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measure.Unit;
 import dev.drydock.record.MeasureSummary;
+import dev.drydock.record.Measures;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.stats.Intervals;
 import dev.drydock.stats.Resolution;
@@ -145,7 +146,7 @@ final class ComparedMeasures {
     private ComparedSide live(Measure measure, ComparedSide side) {
         String name = measure.name();
         int dot = name.lastIndexOf('.');
-        if (dot > 0 && side.samples() < ENOUGH_TRIALS) {
+        if (dot > 0 && side.samples() < ENOUGH_TRIALS && Measures.SERVICE_FIGURES.contains(name.substring(dot + 1))) {
             BlockQuantile quantile =
                     quantiles.computeIfAbsent(name.substring(0, dot), kind -> new BlockQuantile(ofKind(kind)));
             if (!quantile.isEmpty()) {

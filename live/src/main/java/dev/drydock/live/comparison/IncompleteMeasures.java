@@ -1,6 +1,8 @@
 package dev.drydock.live.comparison;
 
 import dev.drydock.record.MeasureSummary;
+import dev.drydock.record.Measures;
+import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +18,21 @@ final class IncompleteMeasures {
     /** Returns true if every trial of a variant has a value, and none is a lower bound. */
     static boolean isComplete(VariantRecord variant, MeasureSummary summary) {
         return summary.samples().size() == variant.trialsDone() && !summary.hasLowerBounds();
+    }
+
+    /**
+     * Returns true if a live run was stopped during a variant's load, or before all its requests had ended. Only a first trial
+     * is kept in that state.
+     */
+    static boolean wasCutShort(RunRecord live, VariantRecord variant) {
+        boolean open = variant.trialsDone() == 1
+                && variant.summary().stream()
+                        .anyMatch(each -> each.measure().plainName().equals(Measures.UNFINISHED)
+                                && each.mean().value() > 0);
+        return live.interrupted()
+                && (open
+                        || variant.trials().stream()
+                                .anyMatch(trial -> trial.simulatedNanos() < live.durationOf(variant)));
     }
 
     /**

@@ -120,10 +120,7 @@ public final class LiveComparer {
         reasons.addAll(store.map(RealStore::suggestions).orElse(proxySuggestions));
         WarmUp.of(simulated, measured, input.measured().warmupNanos()).ifPresent(reasons::add);
         boolean paired = VariantMatching.nameServicesAlike(input.simulated(), input.measured());
-        boolean whole = !input.measured().interrupted()
-                || measured.trials().stream()
-                        .allMatch(trial ->
-                                trial.simulatedNanos() >= input.measured().durationOf(measured));
+        boolean whole = !IncompleteMeasures.wasCutShort(input.measured(), measured);
         if (!whole) {
             incomplete.add((label.isEmpty() ? "The" : label + ": the")
                     + " live trial was stopped early, so its measures get no interval.");

@@ -51,6 +51,31 @@ class LiveComparerTest {
     }
 
     @Test
+    void aServiceMayHaveTheNameOfAKindOfOperation() {
+        Runs.Made simulated = new Runs(1, 1).with("write.errors", 0.1).run(10);
+        Runs.Made measured = new Runs(2, 1).with("write.errors", 0.1).run(2);
+
+        assertThat(compare(simulated, measured, Runs.NOTHING_SEEN)
+                        .variants()
+                        .getFirst()
+                        .named("write.errors"))
+                .map(Compared::status)
+                .contains(Status.INSIDE);
+    }
+
+    @Test
+    void aTrialThatWasStoppedWithOpenRequestsGivesNoVerdict() {
+        for (double open : new double[] {0, 0.3}) {
+            Runs.Made slow = new Runs(2, 3).with(Measures.UNFINISHED, open).run(1);
+            Runs.Made stopped = new Runs.Made(slow.run().stopped(List.of()), slow.blocks());
+
+            assertThat(compare(new Runs(1, 1).run(10), stopped, Runs.NOTHING_SEEN)
+                            .holds())
+                    .isEqualTo(open > 0);
+        }
+    }
+
+    @Test
     void theSameDistributionsAreInside() {
         OfVariant variant = compared(1, 12, Runs.NOTHING_SEEN).variants().getFirst();
         assertThat(variant.measures())

@@ -33,6 +33,7 @@ final class Runs {
 
     private final Random random;
     private final double scale;
+    private final Map<String, Double> others = new TreeMap<>();
 
     /**
      * @param scale factor for all latencies
@@ -40,6 +41,12 @@ final class Runs {
     Runs(long seed, double scale) {
         this.random = new Random(seed);
         this.scale = scale;
+    }
+
+    /** Adds a measure that has about this value in each trial. */
+    Runs with(String measure, double value) {
+        others.put(measure, value);
+        return this;
     }
 
     /** A run and the latency blocks of its trials. */
@@ -90,6 +97,7 @@ final class Runs {
             put(samples, Measures.LEADERLESS_TOTAL, (double) leaderless);
             put(samples, Measures.ELECTIONS, 2);
             put(samples, Measures.ERRORS, 0);
+            others.forEach((name, value) -> put(samples, name, value * (1 + 0.01 * random.nextGaussian())));
             records.add(trial(trial, leaderless));
         }
         List<MeasureSummary> summary = new ArrayList<>();
