@@ -16,7 +16,7 @@ import java.util.SortedMap;
 /** Compares the exact counts of one benchmark with saved ones. */
 final class CountMeasurement implements Measurement {
     /** A change must occur in each of this many processes, otherwise it is considered random. */
-    private static final int PROCESSES = 3;
+    static final int PROCESSES = 3;
 
     private final Race race;
     private final Benchmark benchmark;

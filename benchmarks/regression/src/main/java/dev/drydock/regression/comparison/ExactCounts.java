@@ -198,6 +198,11 @@ public final class ExactCounts {
         return changed.keySet().stream().anyMatch(name -> !name.equals(AllocatedBytes.NAME));
     }
 
+    /** Returns true if an operation does different work or allocates more. */
+    static boolean isWorse(Map<String, Count> changed) {
+        return isDifferentWork(changed) || changed.values().stream().anyMatch(bytes -> bytes.after() > bytes.before());
+    }
+
     /** Names the counts besides the bytes that were exact in the older build, but could not be compared. */
     List<String> remarks() {
         return sides.get(0).keySet().stream()

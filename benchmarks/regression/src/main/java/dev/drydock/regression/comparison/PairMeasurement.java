@@ -214,10 +214,18 @@ final class PairMeasurement implements Measurement {
         int rounds = times.counted();
         int margins = rounds == 1 ? ALARMING : 1;
         return suspected.filter(this::isSlower).isPresent()
+                || (hasUnconfirmedCounts() && ExactCounts.isWorse(counts.changed()))
                 || answer.stream()
                         .flatMap(Answer::changes)
                         .anyMatch(change -> change.value() > margins * change.margin()
                                 && (rounds < rule.fewest() || change.morePairs() <= rule.fewest()));
+    }
+
+    /** A single process may have been cold, or have had other counts by chance. */
+    private boolean hasUnconfirmedCounts() {
+        return times.counted() < CountMeasurement.PROCESSES
+                && isOpen()
+                && !counts.changed().isEmpty();
     }
 
     @Override
@@ -279,6 +287,9 @@ final class PairMeasurement implements Measurement {
         }
         if (unconfirmed) {
             remarks.add("there was no time for fresh pairs to confirm it");
+        }
+        if (hasUnconfirmedCounts()) {
+            remarks.add("there was no time for further pairs to confirm the counts");
         }
         return remarks;
     }

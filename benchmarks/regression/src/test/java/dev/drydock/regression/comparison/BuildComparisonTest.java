@@ -240,6 +240,22 @@ class BuildComparisonTest {
     }
 
     @Test
+    void oneUnusualForkDecidesNothingWithinABudgetEither() {
+        race.with("a", pair(1, 100, 100, 7, 7))
+                .with("b", pair(1, 100, 150, 7, 7), pair(1, 100, 100, 7, 7))
+                .with("c", pair(1, 100, 100, 7, 8), pair(1, 100, 100, 7, 7))
+                .with("d", pair(1, 100, 150, 7, 7))
+                .with("e", pair(1, 100, 150, 7, 7));
+        allow(9);
+
+        List<Compared> outcomes = run().stream().map(Compared.class::cast).toList();
+
+        assertThat(outcomes).extracting(Compared::hasWorseCounts).containsExactly(false, false, false, true, true);
+        assertThat(outcomes.get(3).reasons()).noneMatch(reason -> reason.contains("no time"));
+        assertThat(outcomes.get(4).reasons()).anyMatch(reason -> reason.contains("no time"));
+    }
+
+    @Test
     void coldFirstForksHideNoSmallRiseOfBytes() {
         for (int now : new int[] {1000, 1008, 1080}) {
             race.with(now + " old", pair(1, 1100, now, 7, 7), pair(1, 1000, now, 7, 7))
@@ -544,10 +560,14 @@ class BuildComparisonTest {
         List<ComparedBenchmark> saved = race.benchmarks().stream()
                 .map(each -> saved(each.name(), 100, 7))
                 .toList();
+        return sinceSaved(saved).stream()
+                .<Map<String, Count>>map(Compared::changed)
+                .toList();
+    }
+
+    private List<Compared> sinceSaved(List<ComparedBenchmark> saved) {
         return new BuildComparison(race, shard, saved, new ComparisonOrigin("old", "new", "", ""))
-                .run(progress, budget).stream()
-                        .<Map<String, Count>>map(outcome -> ((Compared) outcome).changed())
-                        .toList();
+                .run(progress, budget).stream().map(Compared.class::cast).toList();
     }
 
     @Test
