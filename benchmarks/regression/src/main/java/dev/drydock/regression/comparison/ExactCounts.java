@@ -109,8 +109,33 @@ public final class ExactCounts {
         all.computeIfPresent(
                 AllocatedBytes.NAME,
                 (name, lowest) -> (isBelowSavedMean() ? totals.means() : totals.above(lowest, lowestChanged()))
-                        .orElseGet(() -> withOverhead(lowest)));
+                        .orElseGet(() -> withOverhead(withoutLuck(lowest))));
         return all;
+    }
+
+    /**
+     * Returns the bytes of the middle rounds if they agree, and only unusual forks were lower. A history would take those for a
+     * step, and the next comparison for its baseline.
+     */
+    private Count withoutLuck(Count lowest) {
+        double before = middleBytes(0);
+        double after = middleBytes(1);
+        boolean lucky =
+                isApart(before - lowest.before(), lowest.before()) || isApart(after - lowest.after(), lowest.after());
+        return lucky && !lowestChanged() && !isApart(Math.abs(after - before), Math.min(before, after))
+                ? new Count(before, after)
+                : lowest;
+    }
+
+    /** Of two middle rounds this takes the lower, which is warm. Beside saved bytes, the higher has confirmed those. */
+    private double middleBytes(int side) {
+        List<ProcessTurn> rounds = lowestTurns.get(side);
+        return rounds.stream()
+                .sorted(BY_BYTES)
+                .skip((lowestTurns.getFirst().isEmpty() ? rounds.size() : rounds.size() - 1) / 2)
+                .findFirst()
+                .map(ProcessTurn::bytes)
+                .orElse(sides.get(side).get(AllocatedBytes.NAME).low());
     }
 
     /** Marks a difference that JMH's own bytes explain, which a history could not tell from a step. */

@@ -255,6 +255,30 @@ class BuildComparisonTest {
         assertThat(outcomes.get(4).reasons()).anyMatch(reason -> reason.contains("no time"));
     }
 
+    /** The compiler removes an allocation in few forks. */
+    @Test
+    void oneUnusualForkIsNeitherAStepNorTheNextBaseline(@TempDir Path folder) throws IOException {
+        for (int unusual : new int[] {50, 96, 104, 200}) {
+            race.with("old " + unusual, pair(1, unusual, 100, 7, 7), pair(1, 100, 100, 7, 7))
+                    .with("new " + unusual, pair(1, 100, unusual, 7, 7), pair(1, 100, 100, 7, 7))
+                    .with("both " + unusual, pair(1, unusual, unusual, 7, 7), pair(1, 100, 100, 7, 7));
+        }
+        ResultFile file = ResultFile.of(folder.resolve("results.jsonl"));
+        for (BenchmarkOutcome each : run()) {
+            file.add(((Compared) each).result());
+        }
+        assertThat(ResultHistory.read(file.path(), 0.03, any -> true).curves())
+                .allMatch(curve -> curve.steps().isEmpty());
+
+        List<ComparedBenchmark> saved = ResultFile.read(file.path()).results();
+        for (int first : new int[] {100, 96, 100}) {
+            race.benchmarks().forEach(each -> race.with(each.name(), pair(1, first, 0, 7, 0), pair(1, 100, 0, 7, 0)));
+            List<Compared> outcomes = sinceSaved(saved);
+            assertThat(outcomes).allMatch(each -> each.changed().isEmpty());
+            saved = outcomes.stream().map(Compared::result).toList();
+        }
+    }
+
     @Test
     void coldFirstForksHideNoSmallRiseOfBytes() {
         for (int now : new int[] {1000, 1008, 1080}) {
