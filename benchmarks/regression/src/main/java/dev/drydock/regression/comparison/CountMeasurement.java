@@ -81,6 +81,7 @@ final class CountMeasurement implements Measurement {
     public Optional<Compared> outcome(ComparisonOrigin origin) {
         SortedMap<String, Count> changed = counts.changed();
         List<String> remarks = new ArrayList<>(counts.remarks());
+        counts.added().forEach(name -> remarks.add(name + ": not checked, because it was not saved"));
         if (!counts.all().containsKey(AllocatedBytes.NAME)) {
             remarks.add("bytes: not checked, because that needs both builds' counts on the same JDK");
         }

@@ -228,6 +228,15 @@ public final class ExactCounts {
         return isDifferentWork(changed) || changed.values().stream().anyMatch(bytes -> bytes.after() > bytes.before());
     }
 
+    /** Returns the exact counts besides the bytes that only the new build has. */
+    List<String> added() {
+        return sides.get(1).keySet().stream()
+                .filter(name -> !name.equals(AllocatedBytes.NAME)
+                        && sides.get(1).get(name).isExact())
+                .filter(name -> !sides.get(0).containsKey(name))
+                .toList();
+    }
+
     /** Names the counts besides the bytes that were exact in the older build, but could not be compared. */
     List<String> remarks() {
         return sides.get(0).keySet().stream()

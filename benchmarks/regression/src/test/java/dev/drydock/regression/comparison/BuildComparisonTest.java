@@ -595,6 +595,14 @@ class BuildComparisonTest {
     }
 
     @Test
+    void aCountThatWasNotSavedIsNamed() {
+        race.with("a", () -> List.of(new ProcessTurn(0, false, 50, 1, 1, 100, Map.of("events", 7.0, "misses", 50.0))));
+
+        assertThat(sinceSaved(List.of(saved("a", 100, 7))).getFirst().reasons())
+                .containsExactly("misses: not checked, because it was not saved");
+    }
+
+    @Test
     void whatSavedCountsCannotTellIsNamed() {
         race.with("a", SAME).with("c", SAME);
         List<ComparedBenchmark> saved = List.of(saved("a", 100, 7), saved("b", 100, 7));
