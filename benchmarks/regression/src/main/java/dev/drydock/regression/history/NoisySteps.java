@@ -6,6 +6,7 @@ import dev.drydock.stats.Steps.Step;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Finds steps in values that vary. Jumps far beyond the noise come first, and the search for {@link Steps} runs between
@@ -85,13 +86,20 @@ final class NoisySteps {
         return steps;
     }
 
-    /** Returns a jump between its levels, or between its nearest values if an unlisted change has blurred the levels. */
+    /**
+     * Returns a jump between its levels, or between its nearest values if an unlisted change has blurred the levels. An
+     * outlier has no level, so only its neighbour shows its size.
+     */
     private static Step jump(double[] values, int from, int at, int until, double margin) {
-        Step whole = Steps.between(values, from, at, until);
-        double size = Math.signum(values[at] - values[at - 1]) * (whole.after() - whole.before());
-        return size > margin * Math.min(whole.before(), whole.after())
-                ? whole
-                : Steps.between(values, Math.max(from, at - Steps.SHORTEST), at, Math.min(until, at + Steps.SHORTEST));
+        Step single = new Step(at, values[at - 1], values[at]);
+        return Stream.of(
+                        Steps.between(values, from, at, until),
+                        Steps.between(
+                                values, Math.max(from, at - Steps.SHORTEST), at, Math.min(until, at + Steps.SHORTEST)))
+                .filter(step -> Math.signum(single.after() - single.before()) * (step.after() - step.before())
+                        > margin * Math.min(step.before(), step.after()))
+                .findFirst()
+                .orElse(single);
     }
 
     private static Samples part(double[] values, int from, int until) {

@@ -302,6 +302,19 @@ class GeneratedHistoryTest {
         }
     }
 
+    /** Of some outliers only the way there, or only the way back, is far beyond the noise. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void everyStepOfANoisyCountIsAChange(int seed) {
+        random = new Random(seed);
+        for (int run = 0; run < 20; run++) {
+            double[] counts = IntStream.range(0, 40)
+                    .mapToDouble(i -> Math.rint(random.nextGaussian(1000, random.nextInt(12) == 0 ? 100 : 25)))
+                    .toArray();
+            assertThat(CountSteps.of(counts, any -> 0.005, any -> 0)).allMatch(step -> Math.abs(step.change()) > 0.005);
+        }
+    }
+
     private void addBytes(int old, int build, double before, double after, int jdk) {
         lines.add(String.format(
                 Locale.ROOT,
