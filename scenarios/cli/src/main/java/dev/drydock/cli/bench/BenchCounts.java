@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -37,6 +38,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -161,12 +163,10 @@ final class BenchCounts {
         for (CountFinding finding : found) {
             Benchmark benchmark = finding.benchmark();
             String name = benchmark.isScenario() ? benchmark.name() : "^" + benchmark.name() + "$";
-            if (finding instanceof CountFinding.Changed && !benchmark.isScenario()) {
-                values.putIfAbsent(name, valuesOf(benchmark.name()));
-            } else if (finding instanceof CountFinding.Changed
+            if (finding instanceof CountFinding.Changed
                     || finding instanceof CountFinding.New
                     || finding instanceof CountFinding.Gone) {
-                values.putIfAbsent(name, List.of());
+                values.putIfAbsent(name, valuesOf(benchmark.name(), found));
             }
         }
         Map<List<String>, List<String>> names = new LinkedHashMap<>();
@@ -179,13 +179,20 @@ final class BenchCounts {
                 .toList();
     }
 
-    /** Returns the flags that choose the file's values for a method. A value with a comma can only be an annotation's. */
-    private List<String> valuesOf(String method) {
-        return params(methods().stream()
-                        .filter(each -> each.benchmark().name().equals(method))
-                        .toList())
-                .entrySet()
-                .stream()
+    /**
+     * Returns the flags that choose the file's values for the parameters that a method still has. A value with a comma can
+     * only be an annotation's.
+     */
+    private List<String> valuesOf(String method, List<CountFinding> found) {
+        Set<String> left = found.stream()
+                .filter(not(CountFinding.Gone.class::isInstance))
+                .map(CountFinding::benchmark)
+                .filter(each -> each.name().equals(method))
+                .flatMap(each -> each.params().keySet().stream())
+                .map(param -> method + "." + param)
+                .collect(Collectors.toSet());
+        return params(methods()).entrySet().stream()
+                .filter(each -> left.contains(each.getKey()))
                 .filter(each -> each.getValue().stream().noneMatch(value -> value.contains(",")))
                 .flatMap(each -> Stream.of(
                         "-p", each.getKey().substring(method.length() + 1) + "=" + String.join(",", each.getValue())))
@@ -291,16 +298,28 @@ final class BenchCounts {
                                         .equals(benchmark.params().keySet()));
     }
 
-    /** Returns the selected methods of the file that are not there. With -p, those may still exist. */
+    /** Returns the selected methods of the file that are not there. With -p, those may still exist unless they were replaced. */
     List<Counted> removed(List<Benchmark> there) {
         if (!isWholeFile() && flags.has("p")) {
-            return List.of();
+            return methods().stream()
+                    .filter(each -> accept && there.stream().anyMatch(now -> replaces(now, each.benchmark())))
+                    .toList();
         }
         Predicate<String> selected = BenchPatterns.any(patterns()).and(not(BenchPatterns.any(flags.values("e"))));
         return methods().stream()
                 .filter(each -> !there.contains(each.benchmark()))
                 .filter(each -> selected.test(each.benchmark().name()))
                 .toList();
+    }
+
+    /** Returns true if two benchmarks differ only by parameters that were added or removed. */
+    private static boolean replaces(Benchmark now, Benchmark old) {
+        return now.name().equals(old.name())
+                && !now.params().keySet().equals(old.params().keySet())
+                && old.params().entrySet().stream()
+                        .allMatch(each -> now.params()
+                                .getOrDefault(each.getKey(), each.getValue())
+                                .equals(each.getValue()));
     }
 
     private static List<ProcessTurn> turns(JmhRace race, Benchmark benchmark) {

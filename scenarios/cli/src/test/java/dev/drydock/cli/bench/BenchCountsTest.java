@@ -69,6 +69,35 @@ class BenchCountsTest {
         assertThat(counts.accepting(findings)).containsExactly(flags.words());
     }
 
+    @Test
+    void theSuggestedCommandKeepsTheValuesOfTheFileWhenAParameterIsAdded(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("counts.json"), """
+                {"jdk": 25, "counts": [
+                {"benchmark": "A.a", "params": {"n": "1"}, "counts": {"bytes": 16}},
+                {"benchmark": "A.a", "params": {"n": "2"}, "counts": {"bytes": 16}}]}
+                """);
+        List<Counted> all = AcceptedCounts.read(file).all();
+        List<Benchmark> now = Stream.of("1", "2")
+                .map(n -> new Benchmark("A.a", "", new TreeMap<>(Map.of("n", n, "m", "9"))))
+                .toList();
+        List<CountFinding> findings = Stream.<CountFinding>concat(
+                        now.stream()
+                                .map(each -> new CountFinding.New(
+                                        each, all.getFirst().counts())),
+                        all.stream().map(each -> new CountFinding.Gone(each.benchmark(), each.counts())))
+                .toList();
+        BenchFlags flags = new BenchFlags();
+        flags.addPattern("A");
+        assertThat(new BenchCounts(file, false, flags, null, null, null).accepting(findings))
+                .containsExactly(List.of("^A.a$", "-p", "n=1,2"));
+
+        flags.add("-p", () -> Optional.of("n=1,2"));
+        BenchCounts accepting = new BenchCounts(file, true, flags, null, null, null);
+        assertThat(accepting.removed(now)).isEqualTo(all);
+        assertThat(accepting.removed(now.subList(0, 1))).containsExactly(all.getFirst());
+        assertThat(accepting.removed(List.of(all.getFirst().benchmark()))).isEmpty();
+    }
+
     private static List<Boolean> wanted(Path file, boolean accept, BenchFlags flags) {
         BenchCounts counts = new BenchCounts(file, accept, flags, null, null, null);
         return Stream.of(Map.of("n", "1"), Map.of("n", "2"), Map.of("n", "1", "m", "1"))
