@@ -70,7 +70,7 @@ final class BalancerMeasures {
         malformed++;
     }
 
-    /** Adds the time that a server worked on an attempt that had been given up without cancelling it. */
+    /** Adds the time that a server worked on an attempt that had been given up, and that it answered all the same. */
     void wasted(long nanos) {
         wastedNanos += nanos;
     }

@@ -82,11 +82,12 @@ final class ProxyAttempt extends Attempt implements Upstream.Listener {
             request.answer = new ProxyRequest.Answer(server(), status, headers, body);
             proxy.ended(request, this, ended(status), load);
         } else {
-            wasted(headers);
+            discarded(headers);
         }
     }
 
-    private void wasted(Headers headers) {
+    @Override
+    public void discarded(Headers headers) {
         try {
             proxy.measures().wasted(headers.number(WorkHeaders.WORKED, 0, 0, MOST_WAIT));
         } catch (HttpException e) {

@@ -5,7 +5,6 @@ import dev.drydock.live.http.HeaderText;
 import dev.drydock.live.http.Headers;
 import dev.drydock.live.http.HttpPeer;
 import dev.drydock.live.http.Loop;
-import dev.drydock.live.http.LoopTimer;
 import dev.drydock.live.plan.BalancerPart.ServerPlace;
 import dev.drydock.live.plan.Delays;
 import dev.drydock.live.plan.HttpLimits;
@@ -28,6 +27,9 @@ final class Upstream implements AutoCloseable {
     interface Listener extends HttpPeer.Listener {
         /** This delay was added on the way to the server. */
         default void added(long nanos) {}
+
+        /** The server answered before a cancellation reached it. */
+        default void discarded(Headers answer) {}
     }
 
     ServerPlace place() {
@@ -81,11 +83,11 @@ final class Upstream implements AutoCloseable {
         private final Message message;
         private final Delays delay;
         private final Listener listener;
-        /** For the delay of the request, then of the answer, or of a cancellation. */
-        private LoopTimer timer;
-
         private HttpPeer.Call call;
         private boolean cancelled;
+
+        /** True once the cancellation has reached the server, which it may do before the request. */
+        private boolean withdrawn;
 
         Delayed(Message message, Delays delay, Listener listener) {
             this.message = message;
@@ -94,18 +96,18 @@ final class Upstream implements AutoCloseable {
         }
 
         void start() {
-            long nanos = draw();
-            listener.added(nanos);
-            after(nanos, () -> call = message.to(peer, this));
+            listener.added(travel(() -> {
+                if (!withdrawn) {
+                    call = message.to(peer, this);
+                }
+            }));
         }
 
-        private long draw() {
-            return delay.sample(draws::nextDouble);
-        }
-
-        private void after(long nanos, Runnable then) {
-            timer = loop.timer(then);
-            timer.arm(nanos);
+        /** Runs an action after one way, and returns how long that takes. */
+        private long travel(Runnable then) {
+            long nanos = delay.sample(draws::nextDouble);
+            loop.timer(then).arm(nanos);
+            return nanos;
         }
 
         @Override
@@ -124,29 +126,33 @@ final class Upstream implements AutoCloseable {
 
         @Override
         public void answered(int status, Headers headers, byte[] body) {
-            if (!cancelled) {
-                after(draw(), () -> listener.answered(status, headers, body));
-            } else {
-                timer.cancel();
-            }
+            travel(() -> {
+                if (cancelled) {
+                    listener.discarded(headers);
+                } else {
+                    listener.answered(status, headers, body);
+                }
+            });
         }
 
         @Override
         public void failed(boolean refused) {
-            if (!cancelled) {
-                after(draw(), () -> listener.failed(refused));
-            } else {
-                timer.cancel();
-            }
+            travel(() -> {
+                if (!cancelled) {
+                    listener.failed(refused);
+                }
+            });
         }
 
         @Override
         public void cancel() {
             cancelled = true;
-            timer.cancel();
-            if (call != null) {
-                after(draw(), call::cancel);
-            }
+            travel(() -> {
+                withdrawn = true;
+                if (call != null) {
+                    call.cancel();
+                }
+            });
         }
     }
 }

@@ -33,7 +33,7 @@ public record CounterReading(long nanos, String process, SortedMap<String, Long>
     public static final String PRESENT = "present.nanos";
     /** Requests at a server now. Unlike the others it can fall; see {@link CounterTotals#held}. */
     public static final String HELD = "requests.held";
-    /** Time that a server's cores spent on requests whose client had stopped waiting, in nanoseconds. A balancer counts it if the server was not told. */
+    /** Time that a server's cores spent on requests whose client had stopped waiting, in nanoseconds. A balancer counts it if the server was not told in time. */
     public static final String WASTED = "wasted.nanos";
     /** Processor time of the whole process of a server in a container, in nanoseconds. */
     public static final String PROCESS = "process.nanos";

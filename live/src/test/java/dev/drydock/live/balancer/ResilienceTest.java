@@ -11,6 +11,8 @@ import dev.drydock.balance.health.EjectionOptions;
 import dev.drydock.balance.health.HealthOptions;
 import dev.drydock.engine.balance.Priorities;
 import dev.drydock.live.plan.BalancerPart;
+import dev.drydock.live.plan.BalancerPart.ServerPlace;
+import dev.drydock.live.plan.Delays;
 import dev.drydock.live.plan.ServerPart;
 import dev.drydock.live.service.HangGuard;
 import dev.drydock.live.service.TestServers;
@@ -24,6 +26,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two servers, the first one faulty, and a balancer that uses them in turn. */
 class ResilienceTest {
@@ -46,7 +50,13 @@ class ResilienceTest {
     }
 
     private TestProcess balancer(Optional<CallerOptions> caller, Optional<HealthOptions> health) throws Exception {
-        BalancerPart usual = TestServers.balancer("round-robin", parts);
+        return balancer(TestServers.places(parts), caller, health);
+    }
+
+    private TestProcess balancer(
+            List<ServerPlace> servers, Optional<CallerOptions> caller, Optional<HealthOptions> health)
+            throws Exception {
+        BalancerPart usual = TestServers.among("round-robin", servers);
         return harbour.start(new BalancerPart(
                 "api",
                 0,
@@ -119,6 +129,20 @@ class ResilienceTest {
         assertThat(answer.statusCode()).isEqualTo(200);
         assertThat(answer.headers().firstValue("x-drydock-attempts")).contains("2");
         assertThat(harbour.work(balancer.at(), "1000000,").get().statusCode()).isEqualTo(400);
+    }
+
+    /** The attempt is given up on its way, at the server, and while its answer is on the way back. */
+    @ParameterizedTest
+    @CsvSource({"50, 1", "50, 600000", "150, 600000", "150, 1"})
+    void aCancellationTakesTheWayTooAndTheWorkUntilThenIsWasted(long timeout, long work) throws Exception {
+        TestProcess balancer = balancer(
+                List.of(new ServerPlace("s1", parts.getFirst().address(), 1, 0, 1, Delays.of(100 * MILLI))),
+                Optional.of(caller(Optional.of(timeout * MILLI), Optional.empty(), Optional.empty(), Optional.empty())),
+                Optional.empty());
+
+        // On a busy machine, an attempt may be cancelled before the server has read it.
+        TestServers.await(() -> harbour.work(balancer.at(), work * MILLI).join().statusCode() == 504
+                && harbour.counter(balancer, "wasted.nanos") + harbour.counter(first, "wasted.nanos") >= MILLI);
     }
 
     @Test
