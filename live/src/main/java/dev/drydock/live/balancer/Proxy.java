@@ -207,6 +207,9 @@ final class Proxy extends Dispatcher<ProxyRequest, ProxyAttempt> implements Auto
         if (attempt.deadline() != Long.MAX_VALUE) {
             headers.with(WorkHeaders.DEADLINE, attempt.deadline());
         }
+        if (part.caller().filter(caller -> caller.hedge().isPresent()).isPresent()) {
+            headers.with(WorkHeaders.HEDGED, 1);
+        }
         if (hearsBegun()) {
             headers.with(WorkHeaders.BEGUN, 1);
         }

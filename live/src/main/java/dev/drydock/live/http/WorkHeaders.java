@@ -19,6 +19,8 @@ public final class WorkHeaders {
     public static final String ATTEMPT = "x-drydock-attempt";
     /** In an attempt: when its caller stops waiting, by {@link System#nanoTime}. */
     public static final String DEADLINE = "x-drydock-deadline";
+    /** In an attempt: 1 if another may take its place, even without a deadline. */
+    public static final String HEDGED = "x-drydock-hedged";
     /** In an attempt: 1 if the server is to report when it begins. */
     public static final String BEGUN = "x-drydock-begun";
     /** In a probe: its cost in nanoseconds of work. */

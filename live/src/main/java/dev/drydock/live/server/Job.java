@@ -20,6 +20,9 @@ final class Job {
     /** True for a health check. */
     boolean check;
 
+    /** True if another attempt may take its place. */
+    boolean hedged;
+
     /** Null if it makes none. */
     JobCalls calls;
 

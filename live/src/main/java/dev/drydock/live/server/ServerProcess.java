@@ -170,6 +170,7 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
                 exchange.headers().number(WorkHeaders.BEGUN, 0, 0, 1) == 1,
                 exchange.arrived());
         job.check = exchange.path().equals("/healthz");
+        job.hedged = exchange.headers().number(WorkHeaders.HEDGED, 0, 0, 1) == 1;
         if (callees.isPresent() && !job.check) {
             job.calls = calls(job, callees.get());
         }
@@ -214,10 +215,10 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
         }
     }
 
-    /** A caller with a deadline will give the request up, but need not say so. */
+    /** A caller with a deadline or hedges will give the request up, but need not say so. */
     @Override
     public void lost(Job job) {
-        if (job.deadline != Long.MAX_VALUE) {
+        if (job.deadline != Long.MAX_VALUE || job.hedged) {
             wasted(job);
         }
     }

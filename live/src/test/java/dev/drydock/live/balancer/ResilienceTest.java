@@ -206,6 +206,25 @@ class ResilienceTest {
     }
 
     @Test
+    void aLostAnswerThatAHedgeReplacesIsWastedWorkEvenIfTheServerIsNotTold() throws Exception {
+        trouble("{\"loses\":1}");
+        Optional<HedgeOptions> hedge =
+                Optional.of(new HedgeOptions(new HedgeOptions.Fixed(50 * MILLI), 1, false, Optional.empty()));
+        TestProcess balancer = balancer(
+                Optional.of(new CallerOptions(
+                        Optional.empty(),
+                        Optional.empty(),
+                        false,
+                        Optional.empty(),
+                        hedge,
+                        Optional.empty(),
+                        Optional.empty())),
+                Optional.empty());
+        assertThat(ask(balancer, 2)).allMatch(answer -> answer.statusCode() == 200);
+        harbour.awaitCounter(first, "wasted.nanos", MILLI);
+    }
+
+    @Test
     void aTiedRequestIsCancelledWhereAnotherServerHasBegunIt() throws Exception {
         trouble("{\"stalled\":true}");
         HedgeOptions tied = new HedgeOptions(new HedgeOptions.Fixed(0), 1, true, Optional.empty());
