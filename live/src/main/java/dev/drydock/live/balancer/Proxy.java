@@ -242,6 +242,7 @@ final class Proxy extends Dispatcher<ProxyRequest, ProxyAttempt> implements Auto
         }
         HeaderText headers = new HeaderText()
                 .with(WorkHeaders.ENDED, ended.name())
+                .with(WorkHeaders.ANSWERED, loop.now())
                 .with(WorkHeaders.ATTEMPTS, request.attempts())
                 .with(WorkHeaders.WAITED, request.waited);
         ProxyRequest.Answer answer = request.answer;

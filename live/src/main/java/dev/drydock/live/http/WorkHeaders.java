@@ -31,6 +31,8 @@ public final class WorkHeaders {
     public static final String WORKED = "x-drydock-worked-nanos";
     /** In a balancer's answer: the name of {@link dev.drydock.protocol.balance.Ended}. */
     public static final String ENDED = "x-drydock-ended";
+    /** In a balancer's answer: when it was sent, by {@link System#nanoTime}. */
+    public static final String ANSWERED = "x-drydock-answered";
     /** In a balancer's answer: the server that answered. */
     public static final String SERVER = "x-drydock-server";
     /** In a balancer's own answer to a request that has failed: the server of the last attempt, if there was one. */

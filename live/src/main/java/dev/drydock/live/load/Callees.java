@@ -149,7 +149,7 @@ public final class Callees {
                 .collect(Collectors.joining(","));
         long now = loop.now();
         WorkRequest.Sent sent =
-                new WorkRequest.Sent(demand.id(), balancer, now, now, now + TrialData.Served.PATIENCE_NANOS);
+                new WorkRequest.Sent(demand.id(), balancer, now, now, now + TrialData.Served.PATIENCE_NANOS, true);
         loop.connections.send(
                 service.balancers().get(balancer),
                 new WorkRequest(loop, sent, WorkWire.headers(works, demand.key(), demand.priority()), then));

@@ -77,7 +77,7 @@ public final class TrafficLoad extends Generator {
                 works(number), script.keys().around(number), script.priorities().around(number));
         long latest = due.intended() + part.patienceNanos();
         WorkRequest.Sent sent = new WorkRequest.Sent(
-                SplitMix.mix(part.service().hashCode()) + number, balancer, due.intended(), now, latest);
+                SplitMix.mix(part.service().hashCode()) + number, balancer, due.intended(), now, latest, false);
         WorkRequest request = new WorkRequest(loop, sent, headers, how -> end(due, how));
         open.put(sent.id(), request);
         loop.connections.send(to, request);

@@ -19,8 +19,9 @@ final class WorkRequest extends OutgoingRequest {
      *
      * @param id see {@link WorkHeaders#REQUEST}
      * @param latest when it is given up
+     * @param byServer true if it ends when its balancer answers, because a fault can keep a server from reading that
      */
-    record Sent(long id, int balancer, long intended, long at, long latest) {}
+    record Sent(long id, int balancer, long intended, long at, long latest, boolean byServer) {}
 
     WorkRequest(LoadLoop loop, Sent sent, HeaderText headers, Consumer<Arrived> then) {
         super("POST", "/work", headers.with(WorkHeaders.REQUEST, sent.id()), NOTHING, loop.machineTime(sent.latest()));
@@ -32,10 +33,9 @@ final class WorkRequest extends OutgoingRequest {
     @Override
     public void answered(int status, Headers told, byte[] content) {
         WorkWire.WorkAnswer answer = WorkWire.read(status, told);
+        long at = sent.byServer() ? WorkWire.answeredAt(told, System.nanoTime()) - loop.machineTime(0) : loop.now();
         then.accept(line(
-                Math.max(sent.at(), loop.now()),
-                answer,
-                answer.how() == Ended.OK ? null : WorkWire.symptom(status, told)));
+                Math.max(sent.at(), at), answer, answer.how() == Ended.OK ? null : WorkWire.symptom(status, told)));
     }
 
     @Override

@@ -41,6 +41,11 @@ final class WorkWire {
                 name(headers.value(WorkHeaders.SERVER)));
     }
 
+    /** Returns when a balancer sent an answer that is read now; both by {@link System#nanoTime}. */
+    static long answeredAt(Headers headers, long now) {
+        return Math.min(now, number(headers.value(WorkHeaders.ANSWERED), now));
+    }
+
     /** Reads what the answer to a request that has failed says about its last attempt. */
     static Symptom symptom(int status, Headers headers) {
         String broken = headers.value(WorkHeaders.BROKEN);

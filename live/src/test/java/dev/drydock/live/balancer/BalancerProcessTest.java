@@ -53,6 +53,7 @@ class BalancerProcessTest {
     @Test
     void givesEachServerItsTurn() throws Exception {
         TestProcess balancer = harbour.start(TestServers.balancer("round-robin", harbour.servers(4)));
+        long before = System.nanoTime();
         List<CompletableFuture<HttpResponse<String>>> answers = new ArrayList<>();
         for (int i = 0; i < 40; i++) {
             answers.add(harbour.work(balancer.at(), MILLI));
@@ -61,6 +62,8 @@ class BalancerProcessTest {
             assertThat(answer.get().statusCode()).isEqualTo(200);
             assertThat(header(answer.get(), "x-drydock-ended")).isEqualTo("OK");
             assertThat(header(answer.get(), "x-drydock-attempts")).isEqualTo("1");
+            assertThat(Long.parseLong(header(answer.get(), "x-drydock-answered")))
+                    .isBetween(before, System.nanoTime());
         }
         for (int server = 1; server <= 4; server++) {
             assertThat(harbour.counter(balancer, "picks.s" + server)).isEqualTo(10);

@@ -29,6 +29,7 @@ import dev.drydock.record.Action;
 import dev.drydock.record.Outcome;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
@@ -159,6 +160,22 @@ class CalleesTest {
         servers.work(server.at(), 0).get();
 
         assertThat(log(server).heldBack()).isEqualTo(heldBack);
+    }
+
+    @Test
+    void aCallEndsWhenItsBalancerAnswersHoweverLateItsServerReadsThat() throws Exception {
+        long late = 50 * Runs.MILLI;
+        answers = call -> HttpDouble.Answer.of(200, "")
+                .with(Map.of(WorkHeaders.ANSWERED, Long.toString(System.nanoTime())))
+                .after(late);
+        TestProcess server = start(db, true);
+
+        long before = System.nanoTime();
+        servers.work(server.at(), 0).get();
+        long took = System.nanoTime() - before;
+
+        MadeCall call = log(server).requests(0).getFirst();
+        assertThat(call.ended() - call.began()).isBetween(1L, took - late);
     }
 
     @Test
