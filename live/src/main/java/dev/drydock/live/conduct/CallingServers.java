@@ -48,7 +48,10 @@ final class CallingServers {
 
     /** Kills them, so that no operation can follow those that they have reported, and returns the reports by name. */
     Map<String, CallLog> end(ProcessOutput output) {
-        processes.inParallel(names, name -> processes.kill(name, ""));
+        processes.inParallel(names, name -> {
+            processes.commands().send(name, Callees.END, Map.of());
+            processes.kill(name, "");
+        });
         Map<String, CallLog> logs = new TreeMap<>();
         for (String name : names) {
             processes.container(name).awaitLines();

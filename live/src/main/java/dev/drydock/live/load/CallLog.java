@@ -48,7 +48,7 @@ public final class CallLog {
                 .map(ResultLine.Ran::key);
     }
 
-    /** Returns its requests that have ended, or were given up. */
+    /** Returns its requests that have ended, were given up, or were open when the run ended. */
     public List<MadeCall.ToService> requests(int server) {
         return requests.stream()
                 .map(line -> new MadeCall.ToService(

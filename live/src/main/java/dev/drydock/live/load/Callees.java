@@ -1,5 +1,6 @@
 package dev.drydock.live.load;
 
+import dev.drydock.live.http.HeaderText;
 import dev.drydock.live.http.Loop;
 import dev.drydock.live.outcome.TrialData;
 import dev.drydock.live.plan.CallsPlan;
@@ -15,9 +16,11 @@ import dev.drydock.protocol.hash.KeyHash;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -31,6 +34,9 @@ import tools.jackson.databind.ObjectWriter;
 public final class Callees {
     /** The path of the command that lets calls begin, with a {@link Start}. Until then they wait. */
     public static final String START = "/control/calls";
+
+    /** The path of the command that reports the open requests to services as unanswered, before the server is ended. */
+    public static final String END = "/control/end-calls";
 
     /** The client processes of one life of a server. No other life uses their numbers, and so their sessions and values. */
     private static final int PROCESSES_PER_BLOCK = 1 << 21;
@@ -47,6 +53,9 @@ public final class Callees {
 
     /** By service: the number of requests that went to its balancers in turn. */
     private final Map<String, Integer> turns = new HashMap<>();
+
+    /** The requests to services that are open and have not been reported. */
+    private final Set<ServiceCall> unreported = new LinkedHashSet<>();
 
     private final List<Runnable> early = new ArrayList<>();
     private boolean started;
@@ -74,6 +83,13 @@ public final class Callees {
                 return null;
             });
         });
+        context.control()
+                .register(
+                        END,
+                        body -> loop.call(() -> {
+                            List.copyOf(unreported).forEach(call -> call.report(call.request.unanswered()));
+                            return null;
+                        }));
         context.control().register("/control/progress", body -> loop.call(() -> Map.of("over", isIdle())));
         clients.ifPresent(each -> {
             LoadProcesses.registerClients(context.control(), each.store);
@@ -120,10 +136,7 @@ public final class Callees {
         switch (planned.target()) {
             case CallsPlan.ToService service -> {
                 Demand next = new Demand(demand.idOf(call, part, demand.attempt()), 0, key, demand.priority());
-                request(planned, service, next, line -> {
-                    ended.accept(line.how());
-                    log(new CallLine(demand.id(), service.name(), null, false, line, loop.connections.ranOut()));
-                });
+                request(planned, service, demand.id(), next, ended);
             }
             case CallsPlan.ToGroup group -> {
                 // A write is still a write when its request is retried.
@@ -137,7 +150,7 @@ public final class Callees {
     }
 
     private void request(
-            CallsPlan.Call call, CallsPlan.ToService service, Demand demand, Consumer<ResultLine.Arrived> then) {
+            CallsPlan.Call call, CallsPlan.ToService service, long of, Demand demand, Consumer<Ended> then) {
         int count = service.balancers().size();
         int balancer = switch (service.spread()) {
             case RANDOM -> setup.random().nextInt(count);
@@ -150,9 +163,32 @@ public final class Callees {
         long now = loop.now();
         WorkRequest.Sent sent =
                 new WorkRequest.Sent(demand.id(), balancer, now, now, now + TrialData.Served.PATIENCE_NANOS, true);
-        loop.connections.send(
-                service.balancers().get(balancer),
-                new WorkRequest(loop, sent, WorkWire.headers(works, demand.key(), demand.priority()), then));
+        ServiceCall made = new ServiceCall(
+                of, service.name(), sent, WorkWire.headers(works, demand.key(), demand.priority()), then);
+        unreported.add(made);
+        loop.connections.send(service.balancers().get(balancer), made.request);
+    }
+
+    /** A request to a service, which is reported once. */
+    private final class ServiceCall {
+        private final long of;
+        private final String callee;
+        private final WorkRequest request;
+
+        ServiceCall(long of, String callee, WorkRequest.Sent sent, HeaderText headers, Consumer<Ended> then) {
+            this.of = of;
+            this.callee = callee;
+            this.request = new WorkRequest(loop, sent, headers, line -> {
+                then.accept(line.how());
+                report(line);
+            });
+        }
+
+        void report(ResultLine.Arrived line) {
+            if (unreported.remove(this)) {
+                log(new CallLine(of, callee, null, false, line, loop.connections.ranOut()));
+            }
+        }
     }
 
     /** Loses the operations, budgets and breakers of a server that only acts a crash. */

@@ -31,6 +31,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
@@ -134,6 +135,21 @@ class CalleesTest {
         hang(server);
         answers = call -> HttpDouble.Answer.of(200, "");
         assertThat(servers.work(server.at(), 0).get().statusCode()).isEqualTo(status);
+    }
+
+    @Test
+    void aCallThatIsOpenWhenTheRunEndsIsReportedOnceAsUnanswered() throws Exception {
+        TestProcess server = start(db, true);
+        CompletableFuture<?> request = servers.work(server.at(), 0);
+        TestServers.await(() -> seen.size() == 1);
+
+        servers.control(server, Callees.END, "{}");
+        other.close();
+        request.get();
+
+        assertThat(log(server).requests(0))
+                .extracting(call -> call.request().endedNanos())
+                .containsExactly(Long.MAX_VALUE);
     }
 
     @Test
