@@ -302,7 +302,7 @@ final class LiveTrialPlan {
                 services.stream()
                         .map(service -> service.served(collected, reports))
                         .toList(),
-                collected.missing(),
+                missing(collected),
                 collected.counted(),
                 reports.offered(),
                 services.stream().findFirst().flatMap(service -> service.lists(collected, window)),
@@ -322,6 +322,13 @@ final class LiveTrialPlan {
                                 cluster.group().protocol().learners()))
                         .orElse(TrialData.Layout.NONE),
                 collected.tenants());
+    }
+
+    /** Returns what was planned and did not take place. After a stop, that is the rest of the load with its faults. */
+    private List<String> missing(RunResults collected) {
+        return lastedNanos(collected) < measure().durationNanos()
+                ? List.of("the load was stopped before its end")
+                : collected.missing();
     }
 
     /** Returns true if all keys are to be read back after a crash. A stale read could not show that a write was lost. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.drydock.live.conduct.Member;
 import dev.drydock.live.conduct.Member.Limits;
 import dev.drydock.live.conduct.RunPlan;
+import dev.drydock.live.conduct.RunResults;
 import dev.drydock.live.fleet.ProcessAddress;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.BalancerPart;
@@ -29,7 +30,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -91,6 +94,29 @@ class LiveTrialPlanTest {
         assertThat(balancer.policy()).isEqualTo("two-choices");
         assertThat(balancer.number()).isEqualTo(1);
         assertThat(balancer.servers()).hasSize(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"19, false", "21, true"})
+    void aTrialIsCompleteOnlyIfItWasNotStoppedDuringItsLoad(long stoppedAtSecond, boolean complete) {
+        LiveTrialPlan plan = new LiveTrialPlan(LiveTrialPlans.spec("nodes: { group: { protocol: raft } }"), 1, OPTIONS);
+        RunResults results = new RunResults(
+                0,
+                List.of(),
+                List.of(),
+                Map.of(),
+                Map.of(),
+                List.of(),
+                null,
+                null,
+                List.of(),
+                OptionalLong.of(stoppedAtSecond * 1_000_000_000L),
+                List.of(),
+                "",
+                List.of());
+
+        assertThat(plan.material(1, results, plan.reports(results)).missing().isEmpty())
+                .isEqualTo(complete);
     }
 
     @Test
