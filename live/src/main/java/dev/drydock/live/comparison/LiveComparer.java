@@ -132,7 +132,11 @@ public final class LiveComparer {
                 paired ? Distributions.of(simulated, measured) : List.of(),
                 paired ? explained(compared.measures(), whole, reasons) : List.of(),
                 explained(compared.faults(), whole, reasons),
-                SplitTrials.of(measured, tolerances, CONFIDENCE));
+                // An alarm in any variant discredits the whole run, so they share the risk of a false one.
+                SplitTrials.of(
+                        measured,
+                        tolerances,
+                        1 - (1 - CONFIDENCE) / input.measured().variants().size()));
     }
 
     private static List<Suggestion> ofRealProxy(RunRecord run) {

@@ -263,6 +263,32 @@ class LiveComparerTest {
     }
 
     @Test
+    @Tag("simulation")
+    void aSweepAlarmsNoMoreOftenThanOneVariant() {
+        Random random = new Random(1);
+        VariantRecord any = new Runs(1, 1).variant(new TreeMap<>(), 6);
+        int alarms = 0;
+        for (int seed = 0; seed < 400; seed++) {
+            List<VariantRecord> variants = new ArrayList<>();
+            for (int i = 0; i < 6; i++) {
+                List<Double> steady = random.doubles(6, 5e6, 6e6).boxed().toList();
+                variants.add(new VariantRecord(
+                        named("v" + i),
+                        "0",
+                        6,
+                        List.of(Summaries.summarise(Measures.named("write.p50").orElseThrow(), steady, 0.95)),
+                        List.of(),
+                        List.of(),
+                        any.trials(),
+                        new TreeMap<>()));
+            }
+            Runs.Made run = new Runs.Made(Runs.run(variants), List.of());
+            alarms += compare(run, run, Runs.NOTHING_SEEN).holds() ? 0 : 1;
+        }
+        assertThat(alarms).isBetween(1, 36);
+    }
+
+    @Test
     void aMachineThatChangesFromTrialToTrialIsNotTrusted() {
         List<Double> alternating = List.of(6.5e6, 5.0e6, 6.6e6, 5.2e6, 6.4e6, 4.8e6);
         VariantRecord variant = new Runs(1, 1)
