@@ -176,6 +176,21 @@ class LiveVerdictTest {
     }
 
     @Test
+    void variantsThatTieLiveAreNotPromisedARanking() {
+        LiveComparison.Pair tie = new LiveComparison.Pair(
+                "a", "b", estimate(-1e6, 1e4), estimate(0, 1e4), LiveComparison.Agreement.LEANS_AWAY);
+        LiveComparison tied = new LiveComparison(
+                0.95,
+                List.of(variant("a", CLOSE), variant("b", CLOSE)),
+                List.of(new Ranking("write.p99", Verdict.Status.UNDECIDED, List.of(tie))),
+                List.of(),
+                List.of());
+
+        assertThat(summary(RUN, tied))
+                .containsIgnoringWhitespaces("too few to judge the ranking; 6 would help, but may not be enough");
+    }
+
+    @Test
     void zeroInBothRunsNeitherConfirmsNorNeedsMoreTrials() {
         Compared zero = new Compared(
                 Measures.LEADERLESS_MEAN,

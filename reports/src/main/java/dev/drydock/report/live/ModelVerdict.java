@@ -59,7 +59,7 @@ record ModelVerdict(Verdict.Status status, String text, Optional<String> command
             sentences.add("The ranking is confirmed.");
         }
         List<String> open = new ArrayList<>(named(keys, Status.UNDECIDED));
-        if (ranking == Verdict.Status.UNDECIDED && ordersAny(comparison)) {
+        if (isRankingOpen(comparison)) {
             open.add("the ranking");
         } else if (ranking == Verdict.Status.UNDECIDED) {
             sentences.add("There is no ranking to confirm, because no simulated variants differ significantly.");
@@ -122,6 +122,11 @@ record ModelVerdict(Verdict.Status status, String text, Optional<String> command
     static boolean ordersAny(LiveComparison comparison) {
         return comparison.rankings().stream()
                 .anyMatch(ranking -> !ranking.pairs().isEmpty());
+    }
+
+    /** Returns true if the live run has neither confirmed nor contradicted an order. Variants that tie live never do. */
+    static boolean isRankingOpen(LiveComparison comparison) {
+        return ranking(comparison) == Verdict.Status.UNDECIDED && ordersAny(comparison);
     }
 
     /** Held also if there is only one variant. */

@@ -49,7 +49,9 @@ record MoreTrials(int live, int simulated, boolean enough) {
         return new MoreTrials(
                 live,
                 Math.max(first.simulatedTrials(), SIMULATED_PER_LIVE * live),
-                live >= needed && open.stream().allMatch(LiveWords::hasInterval));
+                live >= needed
+                        && !ModelVerdict.isRankingOpen(comparison)
+                        && open.stream().allMatch(LiveWords::hasInterval));
     }
 
     /** Returns by which factor an interval must shrink. */
