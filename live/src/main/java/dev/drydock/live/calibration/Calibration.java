@@ -62,6 +62,7 @@ public final class Calibration {
      * @param faulted the processes that a fault can hit
      * @param steady the speed of each process whose service times are just the work at that speed
      * @param timedOut share of the live requests that timed out, in the variant where it is highest
+     * @param holdsRequests true if requests can wait in its balancers
      */
     public record Service(
             String name,
@@ -71,7 +72,8 @@ public final class Calibration {
             Map<String, Sampled> simulated,
             Set<String> faulted,
             Map<String, Double> steady,
-            double timedOut) {}
+            double timedOut,
+            boolean holdsRequests) {}
 
     /**
      * One fitted key of a scenario.
@@ -326,6 +328,11 @@ public final class Calibration {
     private void service(Service service) {
         work(service);
         String name = service.name();
+        if (service.holdsRequests()) {
+            missing.add("The delays of services." + name + ".balancer are not in the model, because the measured time"
+                    + " includes the wait in caller.limit.queue, which would count twice. Measure without that key.");
+            return;
+        }
         List<Sampled> proxies = sampled.stream()
                 .filter(each -> each.kind() == Kind.PROXY && each.subject().matches(Pattern.quote(name) + "-b\\d+"))
                 .map(each -> each.stretched(0.5))

@@ -236,6 +236,18 @@ class CalibrateTruthTest {
 
     @Test
     @Tag("simulation")
+    void waitingInABalancerIsNoDelayOfIt() throws Exception {
+        String api = SERVICE.formatted("{ poisson: 30/s }", "10ms", "speed: 1", "random");
+        String limited = api + "    caller: { limit: { requests: 1, queue: 100 } }\n";
+
+        assertThat(check(limited + api.replace("services:\n  api", "  web"), "{}", 0))
+                .containsExactly("work", "work", "latency");
+        assertThat(folder.resolve("model1.yaml")).content().contains("caller.limit.queue");
+        assertThat(causes(limited, "{}", "{}")).isEmpty();
+    }
+
+    @Test
+    @Tag("simulation")
     void manyFaultsInOneTrialGiveNoVerdict() throws Exception {
         String text = "scenario: Kills\nduration: 30s\nmeasure: { warmup: 1s, trials: 1 }\n"
                 + GROUP.formatted("raft", "{ from: 2s, every: 3s, for: 1s, crash: leader }");

@@ -45,6 +45,7 @@ final class PretendedLiveRun implements ServiceWitness {
     private final RandomStream random;
     private final Map<String, Timings> timings = new TreeMap<>();
     private final Map<List<Integer>, Integer> servers = new HashMap<>();
+    private final Map<List<Integer>, Long> arrivals = new HashMap<>();
     private int chosen;
 
     private PretendedLiveRun(Scenario truth, Scenario plain, long seed) {
@@ -127,16 +128,31 @@ final class PretendedLiveRun implements ServiceWitness {
     }
 
     @Override
+    public void arrived(long now, int service, int balancer, int request) {
+        arrivals.put(List.of(service, request), now);
+    }
+
+    /** A live balancer times a request from its arrival until its first attempt is sent. */
+    @Override
     public void decided(long now, int service, int request, Decision decision) {
         chosen = decision.chosen();
+        Long arrived = arrivals.remove(List.of(service, request));
+        if (arrived == null) {
+            return;
+        }
         ServiceSpec spec = truth.services().get(service);
         add(
                 now,
                 Kind.PROXY,
                 spec.name() + "-b1",
-                2
-                        * (draw(spec.balancer().latency())
-                                - draw(plain.services().get(service).balancer().latency())));
+                now
+                        - arrived
+                        + 2
+                                * (draw(spec.balancer().latency())
+                                        - draw(plain.services()
+                                                .get(service)
+                                                .balancer()
+                                                .latency())));
     }
 
     @Override

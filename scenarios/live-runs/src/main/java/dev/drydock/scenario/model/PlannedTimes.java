@@ -75,6 +75,7 @@ public final class PlannedTimes {
         Set<String> faulted = new HashSet<>();
         boolean traced = false;
         boolean bySize = false;
+        boolean holds = false;
         // 0 for a server whose times are not the service's own work at one speed.
         Map<String, Double> speeds = new HashMap<>();
         for (ServiceSpec each : loaded.variants().stream()
@@ -82,6 +83,7 @@ public final class PlannedTimes {
                 .filter(other -> other.name().equals(name))
                 .toList()) {
             traced |= each.traffic().filter(TrafficSpec::containsWork).isPresent();
+            holds |= holdsRequests(each);
             bySize |= each.balancer().policies().stream()
                     .anyMatch(policy -> policy.hears().contains(Hears.WORK));
             List<ServerSpec> servers = each.servers().servers();
@@ -115,7 +117,14 @@ public final class PlannedTimes {
                 Variants.summaries(run, prefix + Measures.TIMED_OUT)
                         .mapToDouble(share -> share.mean().value())
                         .max()
-                        .orElse(0));
+                        .orElse(0),
+                holds);
+    }
+
+    /** Returns true if requests can wait in the balancers, which time them from their arrival. */
+    static boolean holdsRequests(ServiceSpec service) {
+        return service.caller().orElse(null) instanceof CallerOptions options
+                && options.limit().filter(limit -> limit.queue() > 0).isPresent();
     }
 
     /** Returns true if a retry or a hedge can have the work of the first attempt, also in the services that it calls. */

@@ -72,6 +72,9 @@ public final class WorldModel {
 
     /** A live balancer's time is without its planned latency, and a model has half of it in each direction. */
     private void addBalancer(ServiceSpec service, Scenario live) {
+        if (live.services().stream().anyMatch(PlannedTimes::holdsRequests)) {
+            parts.put(Kind.PROXY, "caller.limit.queue");
+        }
         long[] planned = quantiles(live.services().stream()
                 .filter(each -> each.name().equals(service.name()))
                 .findFirst()
