@@ -41,22 +41,27 @@ final class WorkRatios {
     private WorkRatios() {}
 
     /**
-     * Returns about {@link PooledDurations#VALUES} ratios, less the share of strays and of health checks, which take no time.
+     * Returns about {@link PooledDurations#VALUES} ratios, less the share of strays and of health checks.
      * Those of the shortest times come first.
      *
      * @param simulated by the name of the server's process, for every measured one
+     * @param checks the share of health checks, by process. They count as the shortest times: work that is shorter
+     *     still gets their ratio, which suits it, but longer work must not
      * @param faulted the processes that a fault can hit; on the others, a long time is work
      */
-    static double[] of(List<Sampled> measured, Map<String, Sampled> simulated, Set<String> faulted) {
+    static double[] of(
+            List<Sampled> measured, Map<String, Sampled> simulated, Map<String, Double> checks, Set<String> faulted) {
         long count = measured.stream().mapToLong(Sampled::count).sum();
         List<Pair> pairs = new ArrayList<>();
         for (Sampled server : measured) {
             List<Long> twin = simulated.get(server.subject()).quantiles();
             boolean hit = faulted.contains(server.subject());
             double number = Math.ceil(PooledDurations.VALUES * (double) server.count() / (double) count);
-            for (int i = 0; i < number; i++) {
+            double skipped = Math.rint(number * checks.getOrDefault(server.subject(), 0.0));
+            for (int i = (int) skipped; i < number; i++) {
                 double share = (i + 0.5) / number;
-                pairs.add(new Pair(share, at(server.quantiles(), share), at(twin, share), twin, hit));
+                double ofWork = (i + 0.5 - skipped) / (number - skipped);
+                pairs.add(new Pair(ofWork, at(server.quantiles(), share), at(twin, share), twin, hit));
             }
         }
         pairs.removeIf(pair -> pair.simulated() == 0 || pair.measured() == 0);

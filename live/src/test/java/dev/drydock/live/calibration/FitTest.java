@@ -97,6 +97,7 @@ class FitTest {
                                 new Sampled(Kind.WORK, "api-s1", 500, List.of(16_000_000L)),
                                 "api-s2",
                                 new Sampled(Kind.WORK, "api-s2", 500, List.of(8_000_000L))),
+                        Map.of(),
                         Set.of(),
                         Map.of(),
                         0,

@@ -248,6 +248,20 @@ class CalibrateTruthTest {
 
     @Test
     @Tag("simulation")
+    void healthChecksThatTakeTimeAreNoWork() throws Exception {
+        String health = "health: { active: { interval: 50ms, timeout: 50ms, cost: %s } }";
+        String truth = "services: { api: { work: 40.5ms, balancer: { %s } } }".formatted(health.formatted("1.5ms"));
+        for (String servers : List.of("speed: 1", "drift: [{ at: 4s, speed: 0.8 }]")) {
+            String text = SERVICE.formatted("{ poisson: 30/s }", "40ms", servers, "random, " + health.formatted("1ms"))
+                    + "    calls: [{ service: db }]\n"
+                    + "  db: { work: 1ms, servers: { cores: 9 }, balancer: { policy: random, latency: 1ms } }\n";
+
+            assertThat(check(text, truth, 0)).containsExactly("work", "latency", "work", "latency");
+        }
+    }
+
+    @Test
+    @Tag("simulation")
     void manyFaultsInOneTrialGiveNoVerdict() throws Exception {
         String text = "scenario: Kills\nduration: 30s\nmeasure: { warmup: 1s, trials: 1 }\n"
                 + GROUP.formatted("raft", "{ from: 2s, every: 3s, for: 1s, crash: leader }");

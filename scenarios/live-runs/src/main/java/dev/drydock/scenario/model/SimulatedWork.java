@@ -50,6 +50,16 @@ final class SimulatedWork implements ServiceWitness {
         return 100 * Math.abs(sent - timed) <= timed;
     }
 
+    /** Returns the share of each process's times that exceeds its attempts, if that is more than 1 %. */
+    Map<String, Double> checks(String service) {
+        Map<String, Double> shares = new TreeMap<>();
+        of(service)
+                .forEach((process, times) ->
+                        shares.put(process, 1 - (double) attempts.getOrDefault(process, 0L) / (double) times.count()));
+        shares.values().removeIf(share -> share <= 0.01);
+        return shares;
+    }
+
     static String process(String service, int server) {
         return service + "-" + ServerSpec.name(server);
     }
