@@ -132,7 +132,7 @@ final class Diagnosis {
                                 + " delay than planned; the worst, " + worst.name() + "," + was);
     }
 
-    /** Adds the latency of messages beyond the delay that was added on purpose. */
+    /** Adds the latency of messages beyond the delay that was added on purpose, unless the model has it. */
     private void bareNetwork() {
         Optional<PooledDurations> oneWay = PooledDurations.of(sampled, Kind.ONE_WAY);
         Optional<PooledDurations> added = PooledDurations.of(sampled, Kind.DELAY_ADDED);
@@ -140,7 +140,7 @@ final class Diagnosis {
             return;
         }
         double beyond = oneWay.get().quantile(0.5) - quantile(added, 0.5);
-        if (beyond > 10 * NEGLIGIBLE) {
+        if (beyond - quantile(PooledDurations.of(assumed.times(), Kind.ONE_WAY), 0.5) > 10 * NEGLIGIBLE) {
             add(
                     Cause.LINKS,
                     true,

@@ -425,6 +425,10 @@ class CalibrateTruthTest {
                 .noneMatch(cause -> cause.contains("syncs"));
         assertThat(causes(disks, GROUP_TRUTH.formatted("1ms"), "nodes: { cpu: { perSend: 40us } }"))
                 .noneMatch(cause -> cause.contains("steps"));
+        String group = GROUP.formatted("raft", "");
+        String far = GROUP_TRUTH.formatted("1ms").replace("300us", "900us");
+        assertThat(causes(group, far, "{}")).anyMatch(cause -> cause.contains("Messages took 700 µs"));
+        assertThat(causes(group, far, far)).isEmpty();
     }
 
     @Test

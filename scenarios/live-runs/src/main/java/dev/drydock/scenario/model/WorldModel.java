@@ -47,6 +47,11 @@ public final class WorldModel {
                     PresetCosts.nodesOf(scenario)
                             .filter(nodes -> nodes.group().isPresent())
                             .ifPresent(world::addNodes);
+                    world.add(
+                            Kind.ONE_WAY,
+                            beyond(
+                                    scenario.network().jitter(),
+                                    planned.scenario().network().jitter()));
                     scenario.services().forEach(service -> world.addBalancer(service, planned.scenario()));
                 }
             }
@@ -75,13 +80,23 @@ public final class WorldModel {
         if (live.services().stream().anyMatch(PlannedTimes::holdsRequests)) {
             parts.put(Kind.PROXY, "caller.limit.queue");
         }
-        long[] planned = quantiles(live.services().stream()
+        Optional<Distribution> planned = live.services().stream()
                 .filter(each -> each.name().equals(service.name()))
                 .findFirst()
-                .flatMap(each -> each.balancer().latency()));
-        long[] beyond = quantiles(service.balancer().latency());
-        Arrays.setAll(beyond, i -> 2 * Math.max(0, beyond[i] - planned[i * planned.length / beyond.length]));
-        add(Kind.PROXY, beyond);
+                .flatMap(each -> each.balancer().latency());
+        add(
+                Kind.PROXY,
+                Arrays.stream(beyond(service.balancer().latency(), planned))
+                        .map(each -> 2 * each)
+                        .toArray());
+    }
+
+    /** Returns by how much each quantile of a modelled delay exceeds the planned one. */
+    private static long[] beyond(Optional<Distribution> modelled, Optional<Distribution> planned) {
+        long[] own = quantiles(planned);
+        long[] beyond = quantiles(modelled);
+        Arrays.setAll(beyond, i -> Math.max(0, beyond[i] - own[i * own.length / beyond.length]));
+        return beyond;
     }
 
     private void add(Kind kind, long[] nanos) {
