@@ -108,34 +108,38 @@ public final class ExactCounts {
         });
         all.computeIfPresent(
                 AllocatedBytes.NAME,
-                (name, lowest) -> (isBelowSavedMean() ? totals.means() : totals.above(lowest, lowestChanged()))
-                        .orElseGet(() -> withOverhead(withoutLuck(lowest))));
+                (name, any) -> (isBelowSavedMean() ? totals.means() : totals.above(lowest(), lowestChanged()))
+                        .orElseGet(() -> withOverhead(lowest())));
         return all;
     }
 
-    /**
-     * Returns the bytes of the middle rounds if they agree, and only unusual forks were lower. A history would take those for a
-     * step, and the next comparison for its baseline.
-     */
-    private Count withoutLuck(Count lowest) {
-        double before = middleBytes(0);
-        double after = middleBytes(1);
-        boolean lucky =
-                isApart(before - lowest.before(), lowest.before()) || isApart(after - lowest.after(), lowest.after());
-        return lucky && !lowestChanged() && !isApart(Math.abs(after - before), Math.min(before, after))
-                ? new Count(before, after)
-                : lowest;
+    private Count lowest() {
+        return new Count(withoutLuck(0), withoutLuck(1));
     }
 
-    /** Of two middle rounds this takes the lower, which is warm. Beside saved bytes, the higher has confirmed those. */
-    private double middleBytes(int side) {
-        List<ProcessTurn> rounds = lowestTurns.get(side);
-        return rounds.stream()
-                .sorted(BY_BYTES)
-                .skip((lowestTurns.getFirst().isEmpty() ? rounds.size() : rounds.size() - 1) / 2)
-                .findFirst()
-                .map(ProcessTurn::bytes)
-                .orElse(sides.get(side).get(AllocatedBytes.NAME).low());
+    /**
+     * Returns the lowest bytes of a side, or those of its middle round if only unusual forks were lower. A history would take
+     * those for a step, and the next comparison for its baseline.
+     */
+    private double withoutLuck(int side) {
+        double[] rounds = sortedBytes(side);
+        double low = sides.get(side).get(AllocatedBytes.NAME).low();
+        if (rounds.length == 0) {
+            return low;
+        }
+        // Of two middle rounds the lower is warm, but saved bytes may confirm the higher.
+        double middle = Math.clamp(
+                lowestTurns.getFirst().isEmpty() ? withoutLuck(0) : low,
+                rounds[(rounds.length - 1) / 2],
+                rounds[rounds.length / 2]);
+        return isApart(middle - low, low) ? middle : low;
+    }
+
+    private double[] sortedBytes(int side) {
+        return lowestTurns.get(side).stream()
+                .mapToDouble(ProcessTurn::bytes)
+                .sorted()
+                .toArray();
     }
 
     /** Marks a difference that JMH's own bytes explain, which a history could not tell from a step. */
@@ -208,14 +212,14 @@ public final class ExactCounts {
         if (count.mean() && isBelowSavedMean()) {
             return totals.differ();
         }
-        Range before = sides.get(0).get(AllocatedBytes.NAME);
-        Range after = sides.get(1).get(AllocatedBytes.NAME);
+        Count lowest = lowest();
         boolean inLowest = lowestChanged();
-        if (totals.above(new Count(before.low(), after.low()), inLowest).isEmpty()) {
+        if (totals.above(lowest, inLowest).isEmpty()) {
             return inLowest;
         }
         // Allocations may only have moved between all turns and a few.
-        return totals.differ() || (inLowest && (count.after() - count.before()) / (after.low() - before.low()) > 0.5);
+        return totals.differ()
+                || (inLowest && (count.after() - count.before()) / (lowest.after() - lowest.before()) > 0.5);
     }
 
     /** Returns true if an operation does different work, so that its time cannot be compared. */

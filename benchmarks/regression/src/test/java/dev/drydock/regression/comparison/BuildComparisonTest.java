@@ -17,6 +17,7 @@ import dev.drydock.regression.comparison.GivenRace.Given;
 import dev.drydock.regression.decision.DecisionRule;
 import dev.drydock.regression.history.ResultFile;
 import dev.drydock.regression.history.ResultHistory;
+import dev.drydock.stats.Steps.Step;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,6 +30,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The loop over benchmarks, with the turns of the pairs given. */
 class BuildComparisonTest {
@@ -236,7 +239,7 @@ class BuildComparisonTest {
 
         assertThat(run())
                 .allMatch(each -> ((Compared) each).hasWorseCounts()
-                        == each.benchmark().name().startsWith("150"));
+                        != each.benchmark().name().startsWith("100"));
     }
 
     @Test
@@ -256,27 +259,39 @@ class BuildComparisonTest {
     }
 
     /** The compiler removes an allocation in few forks. */
-    @Test
-    void oneUnusualForkIsNeitherAStepNorTheNextBaseline(@TempDir Path folder) throws IOException {
-        for (int unusual : new int[] {50, 96, 104, 200}) {
-            race.with("old " + unusual, pair(1, unusual, 100, 7, 7), pair(1, 100, 100, 7, 7))
-                    .with("new " + unusual, pair(1, 100, unusual, 7, 7), pair(1, 100, 100, 7, 7))
-                    .with("both " + unusual, pair(1, unusual, unusual, 7, 7), pair(1, 100, 100, 7, 7));
+    @ParameterizedTest
+    @ValueSource(ints = {100, 60, 96, 104, 200})
+    void oneUnusualForkIsNeitherAStepNorTheNextBaseline(int now, @TempDir Path folder) throws IOException {
+        for (double unusual : new double[] {0.5, 0.92, 0.96, 1.04, 2}) {
+            Given usual = pair(1, 100, now, 7, 7);
+            race.with("old " + unusual, pair(1, 100 * unusual, now, 7, 7), usual)
+                    .with("new " + unusual, pair(1, 100, now * unusual, 7, 7), usual)
+                    .with("both " + unusual, pair(1, 100 * unusual, now * unusual, 7, 7), usual);
         }
         ResultFile file = ResultFile.of(folder.resolve("results.jsonl"));
         for (BenchmarkOutcome each : run()) {
             file.add(((Compared) each).result());
         }
         assertThat(ResultHistory.read(file.path(), 0.03, any -> true).curves())
-                .allMatch(curve -> curve.steps().isEmpty());
+                .filteredOn(curve -> curve.quantity().equals("bytes"))
+                .allSatisfy(curve -> assertThat(curve.steps())
+                        .as(curve.benchmark().name())
+                        .isEqualTo(now == 100 ? List.of() : List.of(new Step(1, 100, now))));
 
         List<ComparedBenchmark> saved = ResultFile.read(file.path()).results();
-        for (int first : new int[] {100, 96, 100}) {
-            race.benchmarks().forEach(each -> race.with(each.name(), pair(1, first, 0, 7, 0), pair(1, 100, 0, 7, 0)));
-            List<Compared> outcomes = sinceSaved(saved);
-            assertThat(outcomes).allMatch(each -> each.changed().isEmpty());
-            saved = outcomes.stream().map(Compared::result).toList();
+        for (double first : new double[] {1, 0.96, 1}) {
+            saved = sinceSaved(saved, false, pair(1, first * now, 0, 7, 0), pair(1, now, 0, 7, 0));
         }
+        saved = sinceSaved(saved, true, pair(1, 1.92 * now, 0, 7, 0), pair(1, 2 * now, 0, 7, 0));
+        sinceSaved(saved, false, pair(1, 2 * now, 0, 7, 0));
+    }
+
+    /** Gives these rounds to all benchmarks, checks whether their counts have changed, and returns what would be saved. */
+    private List<ComparedBenchmark> sinceSaved(List<ComparedBenchmark> saved, boolean changed, Given... rounds) {
+        race.benchmarks().forEach(each -> race.with(each.name(), rounds));
+        List<Compared> outcomes = sinceSaved(saved);
+        assertThat(outcomes).allMatch(each -> each.changed().isEmpty() != changed);
+        return outcomes.stream().map(Compared::result).toList();
     }
 
     @Test
