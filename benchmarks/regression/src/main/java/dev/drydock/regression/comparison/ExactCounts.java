@@ -26,6 +26,9 @@ public final class ExactCounts {
     /** Earlier releases saved only the lowest turn. Results have no version, so only their date shows that. */
     private static final String MEANS_SINCE = "2026-12-29";
 
+    /** From this many rounds on, the lowest ones are ignored too if they are unusual. */
+    private static final int MANY_ROUNDS = 10;
+
     private static final Comparator<ProcessTurn> BY_BYTES = Comparator.comparingDouble(ProcessTurn::bytes);
 
     private final double bytesMargin;
@@ -189,23 +192,42 @@ public final class ExactCounts {
         return Collections.min(lowestTurns.get(side), BY_BYTES).bytesOfJmh();
     }
 
-    /** Returns the range of a side's rounds, without the highest fifth if all others agree. Such forks were still cold. */
+    /** Returns the range of a side's rounds. If the middle ones agree, higher forks were cold and lower ones lucky. */
     private Range usualBytes(int side) {
         Range all = sides.get(side).get(AllocatedBytes.NAME);
-        List<ProcessTurn> rounds = lowestTurns.get(side);
-        return rounds.stream()
-                .sorted(BY_BYTES.reversed())
-                .skip(rounds.size() / 5)
-                .findFirst()
-                .filter(highest -> !isApart(highest.bytes() - all.low(), all.low()))
-                .map(highest -> new Range(all.low(), highest.bytes()))
-                .orElse(all);
+        Range middle = middleBytes(side);
+        return agree(middle, 0)
+                ? new Range(lowestTurns.get(side).size() < MANY_ROUNDS ? all.low() : middle.low(), middle.high())
+                : all;
+    }
+
+    /** Returns the range of a side's rounds without the lowest and the highest fifth. */
+    private Range middleBytes(int side) {
+        double[] rounds = sortedBytes(side);
+        int fifth = rounds.length / 5;
+        return rounds.length == 0
+                ? sides.get(side).get(AllocatedBytes.NAME)
+                : new Range(rounds[fifth], rounds[rounds.length - 1 - fifth]);
+    }
+
+    private boolean agree(Range bytes, double ofJmh) {
+        return !isApart(bytes.high() - bytes.low() - ofJmh, bytes.low());
     }
 
     /** Returns true if the new build seems to allocate more, but further rounds are needed to rule out chance. */
     boolean isUnclear() {
         Count bytes = changed().get(AllocatedBytes.NAME);
-        return totals.seemHigher() && (bytes == null || bytes.after() < bytes.before());
+        return (totals.seemHigher() || seemsLucky()) && (bytes == null || bytes.after() < bytes.before());
+    }
+
+    /** Returns true if only a few low forks of the new build hide a rise. */
+    private boolean seemsLucky() {
+        if (lowestTurns.stream().anyMatch(List::isEmpty) || lowestChanged()) {
+            return false;
+        }
+        Range before = usualBytes(0);
+        Range after = middleBytes(1);
+        return agree(after, 0) && isApart(after.low() - before.high() - moreOfJmh(1), before.high());
     }
 
     private boolean bytesChanged(Count count) {

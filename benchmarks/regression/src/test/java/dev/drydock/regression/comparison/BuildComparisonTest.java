@@ -230,8 +230,8 @@ class BuildComparisonTest {
 
     @Test
     void oneUnusualForkOfEitherBuildDecidesNothingAboutBytes() {
-        for (int unusual : new int[] {50, 100, 150, 200}) {
-            for (int now : new int[] {100, 150}) {
+        for (int unusual : new int[] {50, 96, 100, 150, 200}) {
+            for (int now : new int[] {100, 108, 150}) {
                 race.with(now + " old " + unusual, pair(1, unusual, now, 7, 7), pair(1, 100, now, 7, 7))
                         .with(now + " new " + unusual, pair(1, 100, unusual, 7, 7), pair(1, 100, now, 7, 7));
             }
