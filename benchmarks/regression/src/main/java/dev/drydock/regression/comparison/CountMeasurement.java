@@ -48,7 +48,7 @@ final class CountMeasurement implements Measurement {
 
     @Override
     public boolean isOpen() {
-        return times.counted() == 0 || (times.counted() < PROCESSES && isSuspect());
+        return times.counted() == 0 || (times.counted() < PROCESSES && (isSuspect() || counts.mayVary()));
     }
 
     @Override
@@ -85,7 +85,7 @@ final class CountMeasurement implements Measurement {
         if (!counts.all().containsKey(AllocatedBytes.NAME)) {
             remarks.add("bytes: not checked, because that needs both builds' counts on the same JDK");
         }
-        if (isOpen()) {
+        if (isOpen() && isSuspect()) {
             remarks.add("there was no time for further forks to confirm it");
         }
         return times.counted() == 0

@@ -161,6 +161,12 @@ public final class ExactCounts {
                 && usualBytes(1).low() < usualBytes(0).low();
     }
 
+    /** Returns true if the bytes of a single process would be a poor baseline for the next comparison. */
+    boolean mayVary() {
+        Count bytes = all().get(AllocatedBytes.NAME);
+        return bytes != null && (savedMean || bytes.mean());
+    }
+
     /** Counts that differ by more than chance. */
     SortedMap<String, Count> changed() {
         SortedMap<String, Count> changed =

@@ -16,6 +16,9 @@ import java.util.function.ToDoubleFunction;
 final class TotalBytes {
     private static final double LEVEL = 0.99;
 
+    /** A trimmed mean of fewer values drops none. */
+    private static final int TRIMMED = 5;
+
     private final List<Pair> pairs = new ArrayList<>();
     private boolean saved;
 
@@ -70,8 +73,15 @@ final class TotalBytes {
     Optional<Count> means() {
         return pairs.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        new Count(of(Pair::before).value(), of(Pair::after).value(), true));
+                : Optional.of(new Count(usual(Pair::before), usual(Pair::after), true));
+    }
+
+    /** Takes the middle one of processes that are too few to trim. Of two, the lower is warm. */
+    private double usual(ToDoubleFunction<Pair> value) {
+        double[] sorted = pairs.stream().mapToDouble(value).sorted().toArray();
+        return sorted.length < TRIMMED
+                ? sorted[(sorted.length - 1) / 2]
+                : of(value).value();
     }
 
     private static boolean isAbove(double more, double less) {

@@ -294,6 +294,17 @@ class BuildComparisonTest {
         return outcomes.stream().map(Compared::result).toList();
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {500, 910, 1090, 1500})
+    void oneUnusualForkOfBurstsIsNotTheNextBaseline(int unusual) {
+        race.with("a", rarely(1000, 1000));
+        List<ComparedBenchmark> saved = List.of(only().result());
+
+        saved = sinceSaved(saved, false, rarely(unusual, 0), rarely(1000, 0));
+
+        assertThat(saved.getFirst().counts()).containsEntry("bytes", new Count(100, 100, true));
+    }
+
     @Test
     void coldFirstForksHideNoSmallRiseOfBytes() {
         for (int now : new int[] {1000, 1008, 1080}) {
