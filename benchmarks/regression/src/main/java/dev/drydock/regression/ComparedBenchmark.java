@@ -84,7 +84,7 @@ public record ComparedBenchmark(
     /**
      * One count in both builds.
      *
-     * @param mean true if it is the mean of turns that differ, and therefore not exact
+     * @param mean true if it is the mean of turns or forks that differ, and therefore not exact
      * @param overhead true if bytes differ only because JMH's own are divided among more or fewer operations
      */
     public record Count(double before, double after, boolean mean, boolean overhead) {

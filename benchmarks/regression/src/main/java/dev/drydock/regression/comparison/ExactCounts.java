@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
@@ -109,11 +110,18 @@ public final class ExactCounts {
                 all.put(name, new Count(before.low(), after.low()));
             }
         });
-        all.computeIfPresent(
-                AllocatedBytes.NAME,
-                (name, any) -> (isBelowSavedMean() ? totals.means() : totals.above(lowest(), lowestChanged()))
-                        .orElseGet(() -> withOverhead(lowest())));
+        all.computeIfPresent(AllocatedBytes.NAME, (name, any) -> means().orElseGet(() -> withOverhead(lowest())));
         return all;
+    }
+
+    /** Returns the means if the lowest turns miss bursts, or would pass for exact although they differ between forks. */
+    private Optional<Count> means() {
+        boolean vague = (varies(0) || varies(1)) && (!lowestChanged() || totals.differ());
+        return vague || needsSavedMean() ? totals.means() : totals.above(lowest(), lowestChanged());
+    }
+
+    private boolean varies(int side) {
+        return !lowestTurns.get(side).isEmpty() && !agree(middleBytes(side), ofJmh(side));
     }
 
     private Count lowest() {
@@ -154,11 +162,12 @@ public final class ExactCounts {
                 lowest.before(), lowest.after(), false, isApart(gap, less) && !isApart(gap - moreOfJmh(higher), less));
     }
 
-    /** A lowest turn below a mean shows nothing, so the means must decide. */
-    private boolean isBelowSavedMean() {
+    /** A lowest turn shows nothing if it is below a mean or differs between forks, so the means must decide. */
+    private boolean needsSavedMean() {
         return savedMean
-                && lowestChanged()
-                && usualBytes(1).low() < usualBytes(0).low();
+                && (varies(1)
+                        || (lowestChanged()
+                                && usualBytes(1).low() < usualBytes(0).low()));
     }
 
     /** Returns true if the bytes of a single process would be a poor baseline for the next comparison. */
@@ -237,7 +246,7 @@ public final class ExactCounts {
     }
 
     private boolean bytesChanged(Count count) {
-        if (count.mean() && isBelowSavedMean()) {
+        if (count.mean() && needsSavedMean()) {
             return totals.differ();
         }
         Count lowest = lowest();

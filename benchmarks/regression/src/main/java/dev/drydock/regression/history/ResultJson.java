@@ -133,7 +133,7 @@ public final class ResultJson {
             double old,
             @Json(name = "new") @JsonProperty("new") double newer,
 
-            @Json(value = "True if bytes are allocated in bursts, so that these are means and vary.", omitEmpty = true)
+            @Json(value = "True if bytes vary between turns or forks, so that these are means.", omitEmpty = true)
             Boolean mean,
 
             @Json(value = "True if JMH's own bytes explain the difference.", omitEmpty = true)

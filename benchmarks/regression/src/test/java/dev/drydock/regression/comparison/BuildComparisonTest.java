@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.DoubleSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -303,6 +304,28 @@ class BuildComparisonTest {
         saved = sinceSaved(saved, false, rarely(unusual, 0), rarely(1000, 0));
 
         assertThat(saved.getFirst().counts()).containsEntry("bytes", new Count(100, 100, true));
+    }
+
+    /** Each fork draws other input data. */
+    @ParameterizedTest
+    @ValueSource(doubles = {0.005, 0.01, 0.03})
+    void bytesThatDifferInEveryForkDoNotFailTheSameCode(double spread) {
+        Random random = new Random(1);
+        DoubleSupplier bytes = () -> 10_000 * random.nextGaussian(1, spread);
+        for (int i = 0; i < 200; i++) {
+            race.with(
+                    "b" + i,
+                    () -> pair(1, bytes.getAsDouble(), bytes.getAsDouble(), 7, 7)
+                            .turns());
+        }
+
+        List<Compared> outcomes = run().stream().map(Compared.class::cast).toList();
+        for (int build = 0; build < 4; build++) {
+            assertThat(outcomes.stream().filter(Compared::hasWorseCounts).count())
+                    .as("build %d", build)
+                    .isLessThan(6);
+            outcomes = sinceSaved(outcomes.stream().map(Compared::result).toList());
+        }
     }
 
     @Test
