@@ -133,6 +133,18 @@ public record Counts(SortedMap<String, Double> exact, SortedSet<String> varying,
         return names;
     }
 
+    /** Returns these counts with the earlier values of those that have not changed, but differed in some process by chance. */
+    Counts keeping(Counts before, SortedSet<String> changed) {
+        SortedMap<String, Double> kept = new TreeMap<>(exact);
+        SortedSet<String> vary = new TreeSet<>(varying);
+        before.exact.forEach((name, value) -> {
+            if (!changed.contains(name) && vary.remove(name)) {
+                kept.put(name, value);
+            }
+        });
+        return new Counts(kept, vary, meanBytes);
+    }
+
     /** Returns true if the mean has grown by more than the exact bytes explain. Both need a mean. */
     boolean hasMoreBurstsThan(Counts before) {
         return meanBytes.orElseThrow() - steady() > before.highestMean() - before.steady();

@@ -90,7 +90,7 @@ public final class CountsCheck {
             names.remove(Counts.MEAN_BYTES);
         }
         if (!names.isEmpty()) {
-            return new Changed(benchmark, before, now, names);
+            return new Changed(benchmark, before, now.keeping(before, names), names);
         }
         // A mean that has not doubled is no match.
         return before.exact().isEmpty() && !accepting ? new NotChecked(benchmark) : new Same(benchmark, before);

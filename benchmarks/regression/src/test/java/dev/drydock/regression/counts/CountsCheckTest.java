@@ -81,6 +81,21 @@ class CountsCheckTest {
         assertThat(check(accepted(216, 7), false)).isInstanceOf(Same.class);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void acceptingAChangeKeepsTheCountsThatDifferedByChance(int unusual) {
+        AcceptedCounts file = accepted(216, 7);
+        for (int i = 0; i < 3; i++) {
+            fork(i == unusual ? 262 : 216, 8);
+        }
+        assertThat(file.accepting(List.of(check(file, true)), 25)).isEqualTo(accepted(216, 8));
+
+        for (int i = 0; i < 3; i++) {
+            fork(262, i == unusual ? 8 : 7);
+        }
+        assertThat(file.accepting(List.of(check(file, true)), 25)).isEqualTo(accepted(262, 7));
+    }
+
     @Test
     void aChangeThatAllProcessesShowIsReported() {
         fork(262, 8);
