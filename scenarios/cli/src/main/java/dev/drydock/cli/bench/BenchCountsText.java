@@ -2,6 +2,7 @@ package dev.drydock.cli.bench;
 
 import dev.drydock.cli.terminal.Exit;
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.regression.AllocatedBytes;
 import dev.drydock.regression.Benchmark;
@@ -27,6 +28,8 @@ import java.util.stream.Stream;
 
 /** Report on exact counts: one sentence for each benchmark whose counts differ, and how to accept the new ones. */
 final class BenchCountsText {
+    private static final int EXAMPLES = 5;
+
     private final PrintWriter out;
     private final PrintWriter err;
     private final List<String> command;
@@ -106,6 +109,17 @@ final class BenchCountsText {
         return values.isEmpty() ? "no exact counts" : String.join(", ", values);
     }
 
+    /** Returns the counts that a finding leaves out in silence. */
+    private static Stream<String> varying(CountFinding finding) {
+        return switch (finding) {
+            case Same same -> same.before().varying().stream();
+            case New fresh -> fresh.now().varying().stream();
+            case Changed changed ->
+                changed.now().varying().stream().filter(name -> !changed.names().contains(name));
+            default -> Stream.empty();
+        };
+    }
+
     /**
      * Prints the number of benchmarks that differ, and returns the exit status.
      *
@@ -134,6 +148,14 @@ final class BenchCountsText {
             arguments.forEach(words -> out.println(Stream.concat(command.stream(), words.stream())
                     .map(CommandLineText::quoted)
                     .collect(Collectors.joining(" ", "    ", ""))));
+        }
+        List<String> varying = findings.stream()
+                .flatMap(finding -> varying(finding)
+                        .filter(name -> !(otherJdk && name.equals(AllocatedBytes.NAME)))
+                        .map(name -> Visible.of(name) + " of " + labels.of(finding.benchmark())))
+                .toList();
+        if (!varying.isEmpty()) {
+            out.println("Counts that vary are not checked: " + ListText.first(varying, EXAMPLES, ", "));
         }
         if (otherJdk) {
             out.println("Allocated bytes were not checked, because the file has those of JDK " + jdk

@@ -194,6 +194,13 @@ class GeneratedCountsTest {
         int status = text.summary(findings, Path.of("c.json"), false, java(jdk), file.jdk());
         assertThat(out.toString().matches("(?s).*(differ from|failed).*")).isEqualTo(status == Exit.FAILED);
         assertThat(out.toString().contains("bytes were not checked")).isEqualTo(jdk != file.jdk());
+        assertThat(out.toString()).doesNotContain("bytes of A.");
+        findings.stream()
+                .filter(each -> each instanceof CountFinding.Same || each instanceof CountFinding.Changed)
+                .map(CountFinding::benchmark)
+                .forEach(each -> assertThat(out.toString().contains("events of " + each.name()))
+                        .isEqualTo(suite.stream()
+                                .anyMatch(code -> code.name.equals(each.name()) && code.events == VARYING)));
         return status;
     }
 
