@@ -3,7 +3,6 @@ package dev.drydock.cli.bench;
 import dev.drydock.regression.AllocatedBytes;
 import dev.drydock.regression.history.Curve;
 import dev.drydock.regression.history.Curve.Point;
-import dev.drydock.report.wording.Quantities;
 import dev.drydock.scenario.text.Visible;
 import dev.drydock.stats.Steps.Step;
 import java.util.Locale;
@@ -35,8 +34,8 @@ final class BenchHistoryWords {
             return part(curve) + (step.change() > 0 ? "slower by " : "faster by ") + size.replaceFirst("\\.0$", "")
                     + " %";
         }
-        return Quantities.count(step.after()) + " " + Visible.of(curve.quantity()) + " instead of "
-                + Quantities.count(step.before());
+        return BenchWords.beside(step.after(), step.before()) + " " + Visible.of(curve.quantity()) + " instead of "
+                + BenchWords.beside(step.before(), step.after());
     }
 
     /** Title of a curve. */

@@ -103,8 +103,16 @@ final class BenchWords {
 
     /** Two values of an exact count, such as {@code 169,607 events before, 177,887 now}. */
     static String count(String name, Count count) {
-        return Quantities.count(count.before()) + " " + Visible.of(name) + " before, " + Quantities.count(count.after())
-                + " now";
+        return beside(count.before(), count.after()) + " " + Visible.of(name) + " before, "
+                + beside(count.after(), count.before()) + " now";
+    }
+
+    /** Formats a count, with further digits if it would look like another one. */
+    static String beside(double count, double other) {
+        String usual = Quantities.count(count);
+        return usual.equals(Quantities.count(other))
+                ? String.format(Locale.ROOT, "%,.6f", count).replaceFirst("\\.?0+$", "")
+                : usual;
     }
 
     /**

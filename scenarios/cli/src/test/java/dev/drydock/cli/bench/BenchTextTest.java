@@ -224,6 +224,14 @@ class BenchTextTest {
         assertThat(BenchWords.bytes(new Count(4_000, 200))).startsWith("allocates 95 % less");
     }
 
+    /** With JMH's {@code @OperationsPerInvocation}, exact counts are fractions. */
+    @Test
+    void differentCountsNeverLookEqual() {
+        assertThat(BenchWords.count("hits", new Count(1_234, 1_234.25))).isEqualTo("1,234 hits before, 1,234.25 now");
+        assertThat(BenchWords.count("hits", new Count(1.231, 1.234))).isEqualTo("1.231 hits before, 1.234 now");
+        assertThat(BenchWords.count("hits", new Count(1.231, 1.3))).isEqualTo("1.23 hits before, 1.30 now");
+    }
+
     @Test
     void theRangeOfAFewPairsDoesNotLookLikeAConfidenceInterval() {
         Change few = new Change(BuildVerdict.SLOWER, "cpu", 0.8, 0.7, 0.9, 0.75, 0.03, List.of(0.7, 0.8, 0.9), 0);
