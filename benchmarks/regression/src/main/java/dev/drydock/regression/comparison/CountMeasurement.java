@@ -48,7 +48,9 @@ final class CountMeasurement implements Measurement {
 
     @Override
     public boolean isOpen() {
-        return times.counted() == 0 || (times.counted() < PROCESSES && (isSuspect() || counts.mayVary()));
+        return times.counted() == 0
+                || (times.counted() < PROCESSES
+                        && (isSuspect() || counts.bytes().mayVary()));
     }
 
     @Override

@@ -86,7 +86,7 @@ final class PairMeasurement implements Measurement {
 
     /** Bytes are not worth further pairs if the benchmark fails anyway. */
     private boolean hasUnclearBytes() {
-        return counts.isUnclear()
+        return counts.bytes().isUnclear()
                 && answer.filter(this::isSlower).isEmpty()
                 && !ExactCounts.isDifferentWork(counts.changed());
     }
