@@ -53,6 +53,7 @@ final class Proxy extends Dispatcher<ProxyRequest, ProxyAttempt> implements Auto
     private final List<List<Unserved.Pick>> failed = new ArrayList<>();
 
     private int inProgress;
+    private long hedgeIds;
     /** True until the servers are first asked for reports, or this balancer is closed. */
     private boolean boardWaits = true;
 
@@ -207,8 +208,11 @@ final class Proxy extends Dispatcher<ProxyRequest, ProxyAttempt> implements Auto
         if (attempt.deadline() != Long.MAX_VALUE) {
             headers.with(WorkHeaders.DEADLINE, attempt.deadline());
         }
-        if (part.caller().filter(caller -> caller.hedge().isPresent()).isPresent()) {
-            headers.with(WorkHeaders.HEDGED, 1);
+        if (part.caller()
+                .filter(caller -> caller.hedge().isPresent() && !caller.tell())
+                .isPresent()) {
+            attempt.hedgeId = ++hedgeIds * part.count() + part.number();
+            headers.with(WorkHeaders.HEDGED, attempt.hedgeId);
         }
         if (hearsBegun()) {
             headers.with(WorkHeaders.BEGUN, 1);
@@ -226,6 +230,10 @@ final class Proxy extends Dispatcher<ProxyRequest, ProxyAttempt> implements Auto
     @Override
     protected void withdraw(ProxyAttempt attempt, Ended as, boolean tell) {
         attempt.giveUp(tell);
+        if (!tell && attempt.hedgeId != 0 && as != Ended.TIMED_OUT) {
+            HeaderText id = new HeaderText().with(WorkHeaders.HEDGED, attempt.hedgeId);
+            upstreams.get(attempt.server()).tell(Upstream.Message.get(WorkHeaders.REPLACED_PATH, id));
+        }
         if (attempt.server() != Policy.NOBODY) {
             measures.ended(attempt.server(), as);
         }

@@ -20,6 +20,9 @@ final class ProxyAttempt extends Attempt implements Upstream.Listener {
     private boolean awaited = true;
     private long added;
 
+    /** See {@link WorkHeaders#HEDGED}; 0 if it has none. */
+    long hedgeId;
+
     ProxyAttempt(Proxy proxy, ProxyRequest request, int server, long deadline) {
         this.proxy = proxy;
         this.request = request;

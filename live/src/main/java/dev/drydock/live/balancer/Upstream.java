@@ -51,6 +51,17 @@ final class Upstream implements AutoCloseable {
         return send(message, place.delay(), listener);
     }
 
+    /** Sends a request with the server's delay, and ignores what becomes of it. */
+    void tell(Message message) {
+        send(message, new Listener() {
+            @Override
+            public void answered(int status, Headers headers, byte[] body) {}
+
+            @Override
+            public void failed(boolean refused) {}
+        });
+    }
+
     /** Handles a message that the server sent unasked, after the server's delay. */
     void receive(Runnable handler) {
         if (place.delay().isNone()) {

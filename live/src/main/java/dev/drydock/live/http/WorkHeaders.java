@@ -19,8 +19,10 @@ public final class WorkHeaders {
     public static final String ATTEMPT = "x-drydock-attempt";
     /** In an attempt: when its caller stops waiting, by {@link System#nanoTime}. */
     public static final String DEADLINE = "x-drydock-deadline";
-    /** In an attempt: 1 if another may take its place, even without a deadline. */
+    /** In an attempt: its identifier, if another may take its place without cancelling it; see {@link #REPLACED_PATH}. */
     public static final String HEDGED = "x-drydock-hedged";
+    /** Where a server hears that the attempt in {@link #HEDGED} is no longer needed. That changes only its measures. */
+    public static final String REPLACED_PATH = "/replaced";
     /** In an attempt: 1 if the server is to report when it begins. */
     public static final String BEGUN = "x-drydock-begun";
     /** In a probe: its cost in nanoseconds of work. */

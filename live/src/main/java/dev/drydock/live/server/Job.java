@@ -20,8 +20,11 @@ final class Job {
     /** True for a health check. */
     boolean check;
 
-    /** True if another attempt may take its place. */
-    boolean hedged;
+    /** The identifier under which its caller can report it as replaced; 0 if it has none. */
+    long hedgeId;
+
+    /** True if its caller has taken the answer to another attempt. */
+    boolean replaced;
 
     /** Null if it makes none. */
     JobCalls calls;
@@ -29,8 +32,11 @@ final class Job {
     /** How long its work took, without its calls. */
     long worked;
 
-    /** How long it has had a core, once it has left that. */
+    /** How long it has had a core, once it has left that, less {@link #wasted}. */
     long spent;
+
+    /** The time on a core that was counted as wasted while it still had the core. */
+    long wasted;
 
     long begun;
     long waited;

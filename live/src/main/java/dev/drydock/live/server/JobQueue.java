@@ -186,7 +186,7 @@ final class JobQueue {
     /** Frees a job's core and starts the next jobs. Returns those that are refused when their turn comes. */
     private List<Job> release(Job job) {
         running.remove(job);
-        job.spent = world.now() - job.begun;
+        job.spent = world.now() - job.begun - job.wasted;
         occupancy.busy(-1, world.now());
         List<Job> refused = new ArrayList<>();
         while (waiting.size() > 0 && running.size() < part.cores()) {
@@ -268,6 +268,19 @@ final class JobQueue {
         if (idleUnreported) {
             reportIfIdle();
         }
+    }
+
+    /** Returns the time that cores have spent on jobs which they still have although nobody waits, each part of it once. */
+    long takeWasted() {
+        long now = world.now();
+        long nanos = 0;
+        for (Job job : running) {
+            if (!job.check && (job.replaced || job.deadline < now)) {
+                nanos += now - job.begun - job.wasted;
+                job.wasted = now - job.begun;
+            }
+        }
+        return nanos;
     }
 
     Condition condition() {

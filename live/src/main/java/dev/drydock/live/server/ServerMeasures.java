@@ -80,6 +80,7 @@ final class ServerMeasures {
 
     /** @param metered its cores if they are; their service times include throttling, so they say nothing about the work */
     ProcessMeasures toProcessMeasures(JobQueue queue, int cores, Optional<SpinningCores> metered, long now) {
+        wasted(queue.takeWasted());
         SortedMap<String, Long> counters = new TreeMap<>();
         counters.put("requests", queue.requestsTaken() - takenBefore);
         counters.put("requests.ok", count(Ended.OK));

@@ -26,6 +26,8 @@ import dev.drydock.protocol.balance.Ended;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -50,6 +52,9 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
 
     /** Empty if it makes no calls. */
     private final Optional<Callees> callees;
+
+    /** The unanswered jobs that can be replaced, by their identifiers. */
+    private final Map<Long, Job> hedged = new HashMap<>();
 
     private Optional<Registrant> registrant = Optional.empty();
     private int open;
@@ -153,6 +158,7 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
                 exchange.require("GET, HEAD");
                 load(exchange);
             }
+            case WorkHeaders.REPLACED_PATH -> replaced(exchange);
             default -> throw new HttpException(404, "unknown path; use /work, /healthz or /load");
         }
     }
@@ -170,7 +176,7 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
                 exchange.headers().number(WorkHeaders.BEGUN, 0, 0, 1) == 1,
                 exchange.arrived());
         job.check = exchange.path().equals("/healthz");
-        job.hedged = exchange.headers().number(WorkHeaders.HEDGED, 0, 0, 1) == 1;
+        job.hedgeId = hedgeId(exchange);
         if (callees.isPresent() && !job.check) {
             job.calls = calls(job, callees.get());
         }
@@ -179,8 +185,12 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
                     503, "this server has reached its limit of " + part.limits().requests() + " requests");
         }
         open++;
+        if (job.hedgeId != 0) {
+            hedged.put(job.hedgeId, job);
+        }
         exchange.onDisconnect(() -> {
             open--;
+            hedged.remove(job.hedgeId);
             queue.withdraw(job);
             measures.withdrawn();
             // After a crash, the client still needed the answer.
@@ -189,6 +199,20 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
             }
         });
         queue.arrive(job);
+    }
+
+    private static long hedgeId(Exchange exchange) throws HttpException {
+        return exchange.headers().number(WorkHeaders.HEDGED, 0, 0, Long.MAX_VALUE);
+    }
+
+    /** Notes that the work for an attempt is wasted, and goes on with it. */
+    private void replaced(Exchange exchange) throws HttpException {
+        Job job = hedged.remove(hedgeId(exchange));
+        if (job != null) {
+            job.replaced = true;
+            wasted(job);
+        }
+        exchange.answer(200, HeaderText.json(), signature);
     }
 
     private JobCalls calls(Job job, Callees others) throws HttpException {
@@ -215,10 +239,10 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
         }
     }
 
-    /** A caller with a deadline or hedges will give the request up, but need not say so. */
+    /** A caller with a deadline will give the request up, but need not say so. */
     @Override
     public void lost(Job job) {
-        if (job.deadline != Long.MAX_VALUE || job.hedged) {
+        if (job.deadline != Long.MAX_VALUE || job.replaced) {
             wasted(job);
         }
     }
@@ -250,6 +274,7 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
     @Override
     public void left(Job job, Ended ended) {
         open--;
+        hedged.remove(job.hedgeId);
         measures.left(job, ended);
         HeaderText headers = HeaderText.json();
         if (queue.condition().speaks()) {

@@ -205,23 +205,37 @@ class ResilienceTest {
         TestServers.await(() -> isServed(balancer) && harbour.counter(first, "requests.withdrawn") > 0);
     }
 
-    @Test
-    void aLostAnswerThatAHedgeReplacesIsWastedWorkEvenIfTheServerIsNotTold() throws Exception {
-        trouble("{\"loses\":1}");
-        Optional<HedgeOptions> hedge =
-                Optional.of(new HedgeOptions(new HedgeOptions.Fixed(50 * MILLI), 1, false, Optional.empty()));
-        TestProcess balancer = balancer(
+    private TestProcess silentCaller(boolean hedges) throws Exception {
+        Optional<Long> timeout = Optional.of(50 * MILLI).filter(any -> !hedges);
+        Optional<HedgeOptions> hedge = Optional.of(
+                        new HedgeOptions(new HedgeOptions.Fixed(50 * MILLI), 1, false, Optional.empty()))
+                .filter(any -> hedges);
+        return balancer(
                 Optional.of(new CallerOptions(
-                        Optional.empty(),
-                        Optional.empty(),
-                        false,
-                        Optional.empty(),
-                        hedge,
-                        Optional.empty(),
-                        Optional.empty())),
+                        timeout, Optional.empty(), false, Optional.empty(), hedge, Optional.empty(), Optional.empty())),
                 Optional.empty());
-        assertThat(ask(balancer, 2)).allMatch(answer -> answer.statusCode() == 200);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"loses, 1, true", "loses, 1, false", "speed, 1e-6, true", "speed, 1e-6, false"})
+    void workThatIsGivenUpIsWastedEvenIfTheServerIsNotToldAndNeverAnswers(String fault, String amount, boolean hedges)
+            throws Exception {
+        trouble("{\"" + fault + "\":" + amount + "}");
+        TestProcess balancer = silentCaller(hedges);
+        ask(balancer, 2);
+
         harbour.awaitCounter(first, "wasted.nanos", MILLI);
+        assertThat(harbour.counter(first, "wasted.nanos")).isLessThan(harbour.counter(first, "busy.nanos") + MILLI);
+    }
+
+    @Test
+    void aLostAnswerIsNotWastedWhileItsCallerWaitsForIt() throws Exception {
+        trouble("{\"loses\":1}");
+        parts.removeLast();
+        var unused = harbour.work(silentCaller(true).at(), MILLI);
+        TestServers.await(() -> harbour.counter(first, "requests") > 0 && harbour.counter(first, "requests.held") == 0);
+
+        assertThat(harbour.counter(first, "wasted.nanos")).isZero();
     }
 
     @Test
