@@ -6,13 +6,18 @@ import dev.drydock.live.plan.ServerPart;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 
 /** The servers of a run that call other services or the group, as seen by its controller. */
 final class CallingServers {
     private final Processes processes;
     private final List<String> names;
+    /** Those that call only services. Thawing them cannot add to the history of the group. */
+    private final Set<String> harmless;
+
     private final AtomicInteger blocks = new AtomicInteger();
 
     CallingServers(Processes processes, List<Member> members) {
@@ -22,6 +27,11 @@ final class CallingServers {
                         && !server.calls().calls().isEmpty())
                 .map(Member::name)
                 .toList();
+        this.harmless = members.stream()
+                .filter(member -> member.part() instanceof ServerPart server
+                        && server.calls().store().isEmpty())
+                .map(Member::name)
+                .collect(Collectors.toSet());
     }
 
     /** Tells them when the run starts, now and after each restart. */
@@ -49,6 +59,10 @@ final class CallingServers {
     /** Kills them, so that no operation can follow those that they have reported, and returns the reports by name. */
     Map<String, CallLog> end(ProcessOutput output) {
         processes.inParallel(names, name -> {
+            if (harmless.contains(name)) {
+                // A frozen server has yet to read the answers to its calls.
+                processes.unpause(name);
+            }
             processes.commands().send(name, Callees.END, Map.of());
             processes.kill(name, "");
         });
