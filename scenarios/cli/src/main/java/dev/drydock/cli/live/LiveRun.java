@@ -103,7 +103,7 @@ record LiveRun(
             return nothingMeasured();
         }
         // What was measured does not depend on the model.
-        RunRecord whole = sides.live().record(runner).modelled(List.of(), new TreeMap<>());
+        RunRecord whole = live.judged(sides.live().record(runner)).modelled(List.of(), new TreeMap<>());
         RunRecord ended = failure.map(each -> "The next trial could not run: " + each.getMessage())
                 .or(live::cutShort)
                 .map(sentence -> whole.stopped(List.of(sentence)))

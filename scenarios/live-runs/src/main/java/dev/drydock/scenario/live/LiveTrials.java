@@ -20,7 +20,9 @@ import dev.drydock.record.Evidence;
 import dev.drydock.record.History;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.Operation;
+import dev.drydock.record.RunRecord;
 import dev.drydock.record.TrialOutcome;
+import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Variant;
@@ -50,6 +52,8 @@ public final class LiveTrials implements TrialRunner {
     private boolean isFirst;
     private boolean stopped;
     private String cut = "";
+    /** The variant whose trial was stopped before its requests had ended; negative if there is none. */
+    private int partial = -1;
 
     /**
      * Runs trials in fleets of this kind.
@@ -114,6 +118,20 @@ public final class LiveTrials implements TrialRunner {
         return Optional.of(cut).filter(sentence -> !sentence.isEmpty());
     }
 
+    /** Returns the record of these trials. A part of a trial breaks no bound: the stop itself leaves requests unanswered. */
+    public synchronized RunRecord judged(RunRecord run) {
+        if (partial < 0) {
+            return run;
+        }
+        List<VariantRecord> variants = new ArrayList<>(run.variants());
+        variants.set(partial, variants.get(partial).withoutBrokenBounds("the trial was stopped"));
+        return run.withVariants(variants);
+    }
+
+    private synchronized void stoppedEarly(int variant) {
+        partial = variant;
+    }
+
     /** Notes what is missing in a trial that was stopped. Returns true if anything is. */
     private synchronized boolean isCut(
             int number, LiveTrialPlan plan, RunResults collected, List<Attempted> finalReads) {
@@ -149,6 +167,9 @@ public final class LiveTrials implements TrialRunner {
             seen.configured(spec, plan.configurations(placed));
             ClientReports reports = plan.reports(collected);
             boolean isCut = isCut(number, plan, collected, reports.finalReads);
+            if (collected.stoppedNanos().isPresent()) {
+                stoppedEarly(seen.variant(spec));
+            }
             TrialData material = plan.material(number, collected, reports);
             if (options.trace()) {
                 seen.trace(material);

@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class LiveTrialPlanTest {
-    private static final LiveOptions OPTIONS = new LiveOptions(
+    static final LiveOptions OPTIONS = new LiveOptions(
             Security.Mode.PLAIN, false, true, ServerPart.Manner.SLEEP, Limits.NONE, Optional.empty(), List.of());
 
     static RunPlan planned(TrialSpec spec) {
