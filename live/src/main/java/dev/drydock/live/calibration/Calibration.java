@@ -59,6 +59,7 @@ public final class Calibration {
      * @param work empty if a trace contains it
      * @param latency between a balancer and a server
      * @param simulated service times in a simulation of the same trials, by the server's process, such as {@code api-s2}
+     * @param sizes the amounts of work behind those times, by process
      * @param checks the share of each process's simulated times that are no attempts, but health checks
      * @param faulted the processes that a fault can hit
      * @param steady the speed of each process whose service times are just the work at that speed
@@ -71,6 +72,7 @@ public final class Calibration {
             Optional<Delays> latency,
             Optional<Delays> betweenZones,
             Map<String, Sampled> simulated,
+            Map<String, Sampled> sizes,
             Map<String, Double> checks,
             Set<String> faulted,
             Map<String, Double> steady,
@@ -296,7 +298,7 @@ public final class Calibration {
                                 .toList(),
                         Kind.WORK)
                 .filter(times -> times.count() >= Math.max(FEWEST, REPRESENTATIVE * (double) all));
-        double[] ratios = WorkRatios.of(work, service.simulated(), service.checks(), service.faulted());
+        double[] ratios = WorkRatios.of(work, service);
         long count = steady.map(PooledDurations::count)
                 .orElse(all * Math.min(ratios.length, PooledDurations.VALUES) / PooledDurations.VALUES);
         fit(

@@ -4,9 +4,11 @@ import dev.drydock.record.LiveRecord.Sampled;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.stream.DoubleStream;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Divides measured service times by those of the same run in the simulator. Whatever the scenario does to them is in
@@ -22,46 +24,58 @@ final class WorkRatios {
     /** A time that is this many times longer or shorter than any expected one met a fault in only one of the runs. */
     private static final double STRAY = 3;
 
-    /** The same quantile of one server in both runs, and all of its simulated ones. */
-    private record Pair(double share, double measured, double simulated, List<Long> all, boolean faulted) {
+    /** The same quantile of one server in both runs, all of its simulated ones, and the sizes of its work. */
+    private record Pair(double share, double measured, int rank, List<Long> all, List<Long> sizes, boolean faulted) {
+        double simulated() {
+            return all.get(rank).doubleValue();
+        }
+
         double ratio() {
-            return measured / simulated;
+            return measured / simulated();
         }
 
         /** Faults hit other numbers of requests in the two runs, so ranks do not match, but sizes do. */
-        double ratioNear(double usual) {
-            double best = ratio();
-            for (long each : all) {
-                best = apart(measured / (double) each, usual) < apart(best, usual) ? measured / (double) each : best;
+        Ratio near(double usual) {
+            int best = rank;
+            boolean mismatched = faulted || apart(ratio(), usual) >= STRAY;
+            for (int i = 0; mismatched && i < all.size(); i++) {
+                if (apart(measured / (double) all.get(i), usual) < apart(measured / (double) all.get(best), usual)) {
+                    best = i;
+                }
             }
-            return best;
+            // Stalls all match the longest time, but must keep their share. A histogram rounds only its minimum down.
+            int place = Math.clamp(Math.min(rank, best), Math.min(1, sizes.size() - 1), sizes.size() - 1);
+            return new Ratio(measured / (double) all.get(best), sizes.get(place), faulted);
         }
     }
+
+    /** A ratio, and the amount of work at which it was measured. */
+    private record Ratio(double value, long size, boolean faulted) {}
 
     private WorkRatios() {}
 
     /**
-     * Returns about {@link PooledDurations#VALUES} ratios, less the share of strays and of health checks.
-     * Those of the shortest times come first.
+     * Returns about {@link PooledDurations#VALUES} ratios, less the share of strays and of health checks. They are for
+     * equal shares of the service's work, shortest first.
      *
-     * @param simulated by the name of the server's process, for every measured one
-     * @param checks the share of health checks, by process. They count as the shortest times: work that is shorter
-     *     still gets their ratio, which suits it, but longer work must not
-     * @param faulted the processes that a fault can hit; on the others, a long time is work
+     * <p>Health checks count as the shortest times: work that is shorter still gets their ratio, which suits it, but
+     * longer work must not. On a server that no fault can hit, a long time is work.
      */
-    static double[] of(
-            List<Sampled> measured, Map<String, Sampled> simulated, Map<String, Double> checks, Set<String> faulted) {
+    static double[] of(List<Sampled> measured, Calibration.Service service) {
         long count = measured.stream().mapToLong(Sampled::count).sum();
         List<Pair> pairs = new ArrayList<>();
         for (Sampled server : measured) {
-            List<Long> twin = simulated.get(server.subject()).quantiles();
-            boolean hit = faulted.contains(server.subject());
+            List<Long> twin = service.simulated().get(server.subject()).quantiles();
+            List<Long> sizes = service.sizes().get(server.subject()).quantiles();
+            List<Long> times = server.quantiles();
+            boolean hit = service.faulted().contains(server.subject());
             double number = Math.ceil(PooledDurations.VALUES * (double) server.count() / (double) count);
-            double skipped = Math.rint(number * checks.getOrDefault(server.subject(), 0.0));
+            double skipped = Math.rint(number * service.checks().getOrDefault(server.subject(), 0.0));
             for (int i = (int) skipped; i < number; i++) {
                 double share = (i + 0.5) / number;
                 double ofWork = (i + 0.5 - skipped) / (number - skipped);
-                pairs.add(new Pair(ofWork, at(server.quantiles(), share), at(twin, share), twin, hit));
+                pairs.add(new Pair(
+                        ofWork, times.get(rank(times, share)).doubleValue(), rank(twin, share), twin, sizes, hit));
             }
         }
         pairs.removeIf(pair -> pair.simulated() == 0 || pair.measured() == 0);
@@ -74,15 +88,47 @@ final class WorkRatios {
                 .toList();
         double usual = alike.stream().mapToDouble(Pair::measured).sum()
                 / alike.stream().mapToDouble(Pair::simulated).sum();
-        return pairs.stream()
+        List<Ratio> kept = pairs.stream()
                 .sorted(Comparator.comparingDouble(Pair::share))
-                .flatMapToDouble(pair -> DoubleStream.of(pair.ratioNear(usual))
-                        .filter(ratio -> apart(ratio, usual) < STRAY || (ratio > usual && !pair.faulted())))
-                .toArray();
+                .map(pair -> pair.near(usual))
+                .filter(each -> apart(each.value(), usual) < STRAY || (each.value() > usual && !each.faulted()))
+                .toList();
+        return bySize(kept, service.work().orElseThrow().quantiles());
     }
 
-    private static double at(List<Long> quantiles, double share) {
-        return quantiles.get((int) Math.round(share * (quantiles.size() - 1))).doubleValue();
+    /**
+     * Gives each share of the work the ratios of the most similar size. Ranks would not do, because a server may get
+     * only some sizes, and long attempts are repeated or cancelled more often than short ones.
+     */
+    private static double[] bySize(List<Ratio> ratios, long[] work) {
+        NavigableMap<Long, List<Ratio>> timed =
+                ratios.stream().collect(Collectors.groupingBy(Ratio::size, TreeMap::new, Collectors.toList()));
+        double[] ordered = new double[ratios.size()];
+        IntStream.range(0, ordered.length)
+                .boxed()
+                .collect(Collectors.groupingBy(i -> nearest(timed, work[i * work.length / ordered.length])))
+                .forEach((size, places) -> {
+                    List<Ratio> alike = timed.get(size);
+                    for (int i = 0; i < places.size(); i++) {
+                        ordered[places.get(i)] = alike.get((int) ((i + 0.5) * alike.size() / places.size()))
+                                .value();
+                    }
+                });
+        return ordered;
+    }
+
+    /** Work that is longer than all that was timed does not get the ratio of the longest time, which is often a stall. */
+    private static long nearest(NavigableMap<Long, List<Ratio>> timed, long size) {
+        Long below = timed.floorKey(size);
+        Long above = timed.ceilingKey(size);
+        if (above == null) {
+            return Objects.requireNonNullElse(timed.lowerKey(below), below);
+        }
+        return below == null || above - size < size - below ? above : below;
+    }
+
+    private static int rank(List<Long> quantiles, double share) {
+        return (int) Math.round(share * (quantiles.size() - 1));
     }
 
     private static double apart(double one, double other) {

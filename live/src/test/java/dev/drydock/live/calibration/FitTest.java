@@ -85,6 +85,7 @@ class FitTest {
                         new Sampled(Kind.WORK, "api-s2", 500, List.of(10_000_000L))),
                 List.of(),
                 List.of());
+        Sampled size = new Sampled(Kind.WORK, "", 500, List.of(8_000_000L));
         Calibration.Given given = new Calibration.Given(
                 Optional.of(Delays.of(100_000)),
                 List.of(new Calibration.Service(
@@ -97,6 +98,7 @@ class FitTest {
                                 new Sampled(Kind.WORK, "api-s1", 500, List.of(16_000_000L)),
                                 "api-s2",
                                 new Sampled(Kind.WORK, "api-s2", 500, List.of(8_000_000L))),
+                        Map.of("api-s1", size, "api-s2", size),
                         Map.of(),
                         Set.of(),
                         Map.of(),

@@ -219,6 +219,28 @@ class CalibrateTruthTest {
 
     @Test
     @Tag("simulation")
+    void theOverheadOfShortWorkDoesNotStretchLongWork() throws Exception {
+        String work = "{ empirical: [1ms, 1ms, 1ms, 50ms] }";
+        String truth = "services: { api: { work: { empirical: [1.5ms, 1.5ms, 1.5ms, 50.5ms] } } }";
+        String drift = "drift: [{ at: 4s, speed: 0.9 }]";
+        String plain = SERVICE.formatted("{ poisson: 200/s }", work, "speed: 1", "random");
+        for (String text : List.of(
+                SERVICE.formatted("{ poisson: 200/s }", work, drift, "{ sita: { cutoffs: 10ms } }"),
+                plain + "    caller: { hedge: { after: 20ms, most: 2 } }\n",
+                plain + "    workPer: request\n    caller: { tell: false, hedge: { after: 20ms, most: 2 } }\n")) {
+            assertThat(check(text, truth, 0)).contains("work");
+            Distribution fitted = PretendedLiveRun.load(
+                            folder.resolve("scenario.yaml"), folder.resolve("model" + runs + ".yaml"))
+                    .scenario()
+                    .services()
+                    .getFirst()
+                    .work();
+            assertThat(fitted.mean()).as(text).isCloseTo(13.75e6, withinPercentage(2));
+        }
+    }
+
+    @Test
+    @Tag("simulation")
     void workThatIsRepeatedBecauseItIsLongCountsOnce() throws Exception {
         String work = "{ empirical: [10ms, 10ms, 10ms, 10ms, 200ms] }";
         String api =

@@ -174,7 +174,7 @@ final class PretendedLiveRun implements ServiceWitness {
     }
 
     @Override
-    public void worked(long now, int service, int server, long nanos) {
+    public void worked(long now, int service, int server, long nanos, long size) {
         ServiceSpec spec = truth.services().get(service);
         // A live server also times its health checks.
         if (!spec.targets().isEmpty() || nanos == 0) {

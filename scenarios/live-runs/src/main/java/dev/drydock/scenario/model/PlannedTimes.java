@@ -112,6 +112,7 @@ public final class PlannedTimes {
                 service.balancer().latency().map(PlannedTimes::delays),
                 service.balancer().betweenZones().map(PlannedTimes::delays),
                 work.of(name),
+                work.sizes(name),
                 work.checks(name),
                 faulted,
                 work.timedEachAttempt(name, speeds.keySet()) ? speeds : Map.of(),

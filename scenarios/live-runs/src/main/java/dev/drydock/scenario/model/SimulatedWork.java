@@ -17,6 +17,7 @@ import java.util.TreeMap;
 /** Times the work of simulated servers as live ones time theirs. */
 final class SimulatedWork implements ServiceWitness {
     private final Map<String, Map<String, Timings>> services = new TreeMap<>();
+    private final Map<String, Timings> sizes = new TreeMap<>();
     private final Map<String, Long> attempts = new TreeMap<>();
     private ServicesSpec running;
     private long stoppedNanos;
@@ -35,6 +36,13 @@ final class SimulatedWork implements ServiceWitness {
     Map<String, Sampled> of(String service) {
         Map<String, Sampled> sampled = new TreeMap<>();
         services.getOrDefault(service, Map.of()).forEach((process, times) -> sampled.put(process, times.sampled()));
+        return sampled;
+    }
+
+    /** Returns the amounts of work behind those times. */
+    Map<String, Sampled> sizes(String service) {
+        Map<String, Sampled> sampled = of(service);
+        sampled.replaceAll((process, times) -> sizes.get(process).sampled());
         return sampled;
     }
 
@@ -76,12 +84,14 @@ final class SimulatedWork implements ServiceWitness {
     }
 
     @Override
-    public void worked(long now, int service, int server, long nanos) {
+    public void worked(long now, int service, int server, long nanos, long size) {
         if (isTimed(now)) {
             String name = running.services().get(service).name();
             services.computeIfAbsent(name, any -> new TreeMap<>())
                     .computeIfAbsent(process(name, server), process -> new Timings(Kind.WORK, process))
                     .add(nanos);
+            sizes.computeIfAbsent(process(name, server), process -> new Timings(Kind.WORK, process))
+                    .add(size);
         }
     }
 }

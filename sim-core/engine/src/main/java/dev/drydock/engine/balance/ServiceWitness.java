@@ -77,8 +77,13 @@ public interface ServiceWitness {
      */
     default void served(long now, int service, int attempt, Ended how, long arrived, long waited) {}
 
-    /** A server has done its own work for an attempt or a health check in this time, without waiting and calls. */
-    default void worked(long now, int service, int server, long nanos) {}
+    /**
+     * A server has done its own work for an attempt or a health check.
+     *
+     * @param nanos how long that took, without waiting and calls
+     * @param size how long it takes a core of speed 1
+     */
+    default void worked(long now, int service, int server, long nanos, long size) {}
 
     /** A balancer has got the answer to an attempt, or has given it up. */
     default void ended(long now, int service, int attempt, Ended how) {}

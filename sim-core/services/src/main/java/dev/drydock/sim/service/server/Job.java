@@ -90,7 +90,7 @@ public final class Job extends Attempt {
     double rank;
     /** Under processor sharing: core time, at its arrival, of a job that has always been at the server. */
     double onCore;
-    /** In a container: its {@link #work} when it arrived. */
+    /** In a container, or for a witness: its {@link #work} when it arrived. */
     long size;
     /** Position in a {@link JobHeap}, or its core under a preemptive discipline. */
     int place;

@@ -63,6 +63,9 @@ final class WatchedServers implements ServerObserver {
 
     @Override
     public void took(SimServer server, Job job) {
+        if (server.controlGroup() == null) {
+            job.size = job.work;
+        }
         holds(server);
         usual.took(server, job);
     }
@@ -91,6 +94,6 @@ final class WatchedServers implements ServerObserver {
     }
 
     private void worked(SimServer server, Job job) {
-        witness.worked(simulation.now(), service, server.number, simulation.now() - job.arrived - job.waited);
+        witness.worked(simulation.now(), service, server.number, simulation.now() - job.arrived - job.waited, job.size);
     }
 }
