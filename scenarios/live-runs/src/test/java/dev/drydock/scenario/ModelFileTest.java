@@ -207,6 +207,15 @@ class ModelFileTest {
                 .contains(model + ":1:1: faults: a model can only have the keys network, nodes, services");
         Files.writeString(model, "nodes: {}\nnodes: {}\n");
         assertThat(wrong().text()).contains(model + ":2:1: nodes: duplicate key");
+        Files.writeString(file, SCENARIO + """
+                services:
+                  api:
+                    traffic: { arrivals: { trace: { times: [0s, 1s], works: [1ms, 2ms] } } }
+                    balancer: { policy: random }
+                """);
+        Files.writeString(model, MODEL);
+        assertThat(wrong().text()).contains(model + ":9:11: services.api.work: the trace contains the work");
+        Files.writeString(file, SCENARIO);
         Files.delete(model);
         assertThat(wrong().text()).contains(file + ":2:8: model: no such file: 'models/here.yaml'");
     }
