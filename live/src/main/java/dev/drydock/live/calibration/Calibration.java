@@ -60,7 +60,7 @@ public final class Calibration {
      * @param latency between a balancer and a server
      * @param simulated service times in a simulation of the same trials, by the server's process, such as {@code api-s2}
      * @param sizes the amounts of work behind those times, by process
-     * @param checks the share of each process's simulated times that are no attempts, but health checks
+     * @param checks the share of each process's simulated times that are health checks, which only old runs have
      * @param faulted the processes that a fault can hit
      * @param steady the speed of each process whose service times are just the work at that speed
      * @param timedOut share of the live requests that timed out, in the variant where it is highest
@@ -325,7 +325,9 @@ public final class Calibration {
                     Math.max(0.1, 100.0 * (double) (all - count) / (double) all),
                     steady.isPresent()
                             ? "come from servers with faults or changing speeds"
-                            : "are health checks, or far from any simulated time"));
+                            : service.checks().values().stream().anyMatch(share -> share > 0)
+                                    ? "are health checks, or far from any simulated time"
+                                    : "are far from any simulated time"));
         }
     }
 

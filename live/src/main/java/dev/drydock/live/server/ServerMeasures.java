@@ -52,9 +52,11 @@ final class ServerMeasures {
     void left(Job job, Ended how) {
         ended.merge(how, 1L, Long::sum);
         if (how == Ended.OK) {
-            worked.add(job.worked);
-            waited.add(job.waited);
             workNanos += job.worked;
+            if (!job.check) {
+                worked.add(job.worked);
+                waited.add(job.waited);
+            }
         }
     }
 

@@ -106,6 +106,18 @@ class ServerProcessTest {
     }
 
     @Test
+    void timesRequestsButNotHealthChecks() throws Exception {
+        TestProcess server = harbour.start(with(1, 1, Optional.empty(), Manner.SLEEP));
+        harbour.work(server.at(), MILLI).get();
+        assertThat(harbour.read(server.at(), "/healthz").statusCode()).isEqualTo(200);
+
+        assertThat(harbour.control(server, "/control/measured", "{}")
+                        .path("sampled")
+                        .findValuesAsString("count"))
+                .containsExactly("1", "1");
+    }
+
+    @Test
     void aMeteredServerAccountsForItsWorkAndForASteadyUse() throws Exception {
         TestProcess server = harbour.start(with(1, 1, Optional.empty(), Manner.METERED));
         assertThat(harbour.work(server.at(), 6 * MILLI).get().statusCode()).isEqualTo(200);

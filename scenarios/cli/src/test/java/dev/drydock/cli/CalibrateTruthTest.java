@@ -270,6 +270,14 @@ class CalibrateTruthTest {
 
     @Test
     @Tag("simulation")
+    void requestsThatWaitForAConnectionAreNoHealthChecks() throws Exception {
+        assertThat(check(SERVICE.formatted("{ poisson: 100/s }", "5ms", "speed: 1", "random, maxconn: 1"), "{}", 0))
+                .contains("work");
+        assertThat(folder.resolve("model1.yaml")).content().doesNotContain("leaves out");
+    }
+
+    @Test
+    @Tag("simulation")
     void healthChecksThatTakeTimeAreNoWork() throws Exception {
         String health = "health: { active: { interval: 50ms, timeout: 50ms, cost: %s } }";
         String truth = "services: { api: { work: 40.5ms, balancer: { %s } } }".formatted(health.formatted("1.5ms"));
@@ -279,6 +287,12 @@ class CalibrateTruthTest {
                     + "  db: { work: 1ms, servers: { cores: 9 }, balancer: { policy: random, latency: 1ms } }\n";
 
             assertThat(check(text, truth, 0)).containsExactly("work", "latency", "work", "latency");
+            assertThat(folder.resolve("model" + runs + ".yaml")).content().doesNotContain("leaves out");
+            Path old = folder.resolve("old" + runs);
+            PretendedLiveRun.write(folder.resolve("scenario.yaml"), folder.resolve("truth.yaml"), old, 0, true);
+            assertThat(drydock("calibrate", old).out())
+                    .containsPattern("work: .*40\\.[45]")
+                    .contains("are health checks");
         }
     }
 

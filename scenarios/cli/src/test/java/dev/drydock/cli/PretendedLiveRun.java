@@ -46,9 +46,11 @@ final class PretendedLiveRun implements ServiceWitness {
     private final Map<String, Timings> timings = new TreeMap<>();
     private final Map<List<Integer>, Integer> servers = new HashMap<>();
     private final Map<List<Integer>, Long> arrivals = new HashMap<>();
+    private final boolean old;
     private int chosen;
 
-    private PretendedLiveRun(Scenario truth, Scenario plain, long seed) {
+    private PretendedLiveRun(Scenario truth, Scenario plain, long seed, boolean old) {
+        this.old = old;
         this.truth = truth;
         this.plain = plain;
         this.random = new RandomStream(seed);
@@ -61,6 +63,11 @@ final class PretendedLiveRun implements ServiceWitness {
 
     /** @param luck 0 if the timed requests are those that the simulator draws, as with a live run's own traffic */
     static LiveFiles write(Path scenario, Path truth, Path out, int luck) throws Mistakes {
+        return write(scenario, truth, out, luck, false);
+    }
+
+    /** @param old true for a run of version 0.5, whose servers timed their health checks */
+    static LiveFiles write(Path scenario, Path truth, Path out, int luck, boolean old) throws Mistakes {
         Done done = Done.drydock(
                 "run", scenario, "--model", truth, "--out", out, "--quiet", "--no-report", "--no-cure", "--jobs", 1);
         if (done.status() > 1) {
@@ -70,14 +77,18 @@ final class PretendedLiveRun implements ServiceWitness {
         Loaded real = load(scenario, truth);
         RunFolder folder = new RunFolder(out);
         RunRecord run = folder.read();
-        folder.write(RunRecordBuilder.builder(run).scenario(LOADER.print(plain)).build());
+        folder.write(RunRecordBuilder.builder(run)
+                .scenario(LOADER.print(plain))
+                .version(old ? "0.5.0" : run.version())
+                .build());
         List<LiveRecord> trials = new ArrayList<>();
         for (int i = 0; i < run.variants().size(); i++) {
             for (TrialRecord trial : run.variants().get(i).trials()) {
                 trials.add(new PretendedLiveRun(
                                 real.variants().get(i).scenario(),
                                 plain.variants().get(i).scenario(),
-                                trial.seed() + i)
+                                trial.seed() + i,
+                                old)
                         .measure(trial.seed() + luck));
             }
         }
@@ -174,10 +185,9 @@ final class PretendedLiveRun implements ServiceWitness {
     }
 
     @Override
-    public void worked(long now, int service, int server, long nanos, long size) {
+    public void worked(long now, int service, int server, long nanos, long size, boolean check) {
         ServiceSpec spec = truth.services().get(service);
-        // A live server also times its health checks.
-        if (!spec.targets().isEmpty() || nanos == 0) {
+        if (check ? old : !spec.targets().isEmpty()) {
             add(now, Kind.WORK, spec.name() + "-s" + (server + 1), Math.max(20_000, nanos));
         }
     }

@@ -46,7 +46,7 @@ public final class PlannedTimes {
 
     /** Simulates the run's trials for the work of services, and reads the rest from its scenario and its faults. */
     public static Given of(RunRecord run, Loaded loaded, Protocols protocols) {
-        SimulatedWork work = new SimulatedWork();
+        SimulatedWork work = new SimulatedWork(run);
         Map<Kind, String> parts = new EnumMap<>(Kind.class);
         for (int i = 0; i < run.variants().size(); i++) {
             Scenario scenario = loaded.variants().get(i).scenario();

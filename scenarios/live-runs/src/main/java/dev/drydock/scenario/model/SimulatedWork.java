@@ -5,6 +5,7 @@ import dev.drydock.engine.balance.ServiceWitness;
 import dev.drydock.live.process.Timings;
 import dev.drydock.record.LiveRecord.Kind;
 import dev.drydock.record.LiveRecord.Sampled;
+import dev.drydock.record.RunRecord;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.sim.service.spec.ServerSpec;
 import dev.drydock.sim.service.spec.ServicesSpec;
@@ -19,8 +20,15 @@ final class SimulatedWork implements ServiceWitness {
     private final Map<String, Map<String, Timings>> services = new TreeMap<>();
     private final Map<String, Timings> sizes = new TreeMap<>();
     private final Map<String, Long> attempts = new TreeMap<>();
+    private final Map<String, Long> checks = new TreeMap<>();
+    private final boolean timesChecks;
     private ServicesSpec running;
     private long stoppedNanos;
+
+    SimulatedWork(RunRecord live) {
+        // Before 0.6, live servers timed health checks as if they were requests.
+        timesChecks = live.version().matches("0\\.[0-5]\\..*");
+    }
 
     /** Simulates a trial, if it has services, and adds its times up to where the live trial was stopped. */
     void add(TrialSpec spec, TrialRecord live) {
@@ -58,13 +66,12 @@ final class SimulatedWork implements ServiceWitness {
         return 100 * Math.abs(sent - timed) <= timed;
     }
 
-    /** Returns the share of each process's times that exceeds its attempts, if that is more than 1 %. */
+    /** Returns the share of each process's times that are those of health checks. */
     Map<String, Double> checks(String service) {
         Map<String, Double> shares = new TreeMap<>();
         of(service)
                 .forEach((process, times) ->
-                        shares.put(process, 1 - (double) attempts.getOrDefault(process, 0L) / (double) times.count()));
-        shares.values().removeIf(share -> share <= 0.01);
+                        shares.put(process, (double) checks.getOrDefault(process, 0L) / (double) times.count()));
         return shares;
     }
 
@@ -84,9 +91,10 @@ final class SimulatedWork implements ServiceWitness {
     }
 
     @Override
-    public void worked(long now, int service, int server, long nanos, long size) {
-        if (isTimed(now)) {
+    public void worked(long now, int service, int server, long nanos, long size, boolean check) {
+        if (isTimed(now) && (timesChecks || !check)) {
             String name = running.services().get(service).name();
+            checks.merge(process(name, server), check ? 1L : 0L, Long::sum);
             services.computeIfAbsent(name, any -> new TreeMap<>())
                     .computeIfAbsent(process(name, server), process -> new Timings(Kind.WORK, process))
                     .add(nanos);

@@ -35,7 +35,7 @@ public final class WorldModel {
      */
     public static ModelAssumptions assumed(RunRecord run, Loaded live, Loaded model, Protocols protocols) {
         WorldModel world = new WorldModel();
-        SimulatedWork work = new SimulatedWork();
+        SimulatedWork work = new SimulatedWork(run);
         int matched = 0;
         for (int i = 0; i < run.variants().size(); i++) {
             Variant planned = live.variants().get(i);

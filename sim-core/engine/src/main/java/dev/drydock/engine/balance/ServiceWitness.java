@@ -82,8 +82,9 @@ public interface ServiceWitness {
      *
      * @param nanos how long that took, without waiting and calls
      * @param size how long it takes a core of speed 1
+     * @param check true for a health check
      */
-    default void worked(long now, int service, int server, long nanos, long size) {}
+    default void worked(long now, int service, int server, long nanos, long size, boolean check) {}
 
     /** A balancer has got the answer to an attempt, or has given it up. */
     default void ended(long now, int service, int attempt, Ended how) {}

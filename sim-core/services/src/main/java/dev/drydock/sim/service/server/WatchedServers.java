@@ -94,6 +94,12 @@ final class WatchedServers implements ServerObserver {
     }
 
     private void worked(SimServer server, Job job) {
-        witness.worked(simulation.now(), service, server.number, simulation.now() - job.arrived - job.waited, job.size);
+        witness.worked(
+                simulation.now(),
+                service,
+                server.number,
+                simulation.now() - job.arrived - job.waited,
+                job.size,
+                job.request == Job.CHECK);
     }
 }
