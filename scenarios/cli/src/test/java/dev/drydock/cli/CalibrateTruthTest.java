@@ -465,6 +465,10 @@ class CalibrateTruthTest {
         String far = GROUP_TRUTH.formatted("1ms").replace("300us", "900us");
         assertThat(causes(group, far, "{}")).anyMatch(cause -> cause.contains("Messages took 700 µs"));
         assertThat(causes(group, far, far)).isEmpty();
+        String web =
+                "{ traffic: { arrivals: { poisson: 90/s } }, work: 1ms, balancer: { policy: random, latency: 1ms } }";
+        assertThat(causes(SLOW + "sweep: { services.web: [" + web + "] }", "{}", "{}"))
+                .isEmpty();
     }
 
     @Test

@@ -11,6 +11,7 @@ import dev.drydock.sim.service.spec.ServerSpec;
 import dev.drydock.sim.service.spec.ServicesSpec;
 import dev.drydock.trial.TrialSpec;
 import dev.drydock.trial.Trials;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -45,6 +46,13 @@ final class SimulatedWork implements ServiceWitness {
         Map<String, Sampled> sampled = new TreeMap<>();
         services.getOrDefault(service, Map.of()).forEach((process, times) -> sampled.put(process, times.sampled()));
         return sampled;
+    }
+
+    /** Returns the times of the servers of all services. */
+    List<Sampled> all() {
+        return services.keySet().stream()
+                .flatMap(service -> of(service).values().stream())
+                .toList();
     }
 
     /** Returns the amounts of work behind those times. */

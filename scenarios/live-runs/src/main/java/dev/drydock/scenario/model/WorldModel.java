@@ -56,9 +56,7 @@ public final class WorldModel {
                 }
             }
         }
-        model.scenario()
-                .services()
-                .forEach(service -> world.times.addAll(work.of(service.name()).values()));
+        world.times.addAll(work.all());
         // Live times are pooled over all variants, so they say nothing about only some of them.
         return new ModelAssumptions(
                 world.times,
