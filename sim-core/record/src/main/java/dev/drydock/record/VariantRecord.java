@@ -144,17 +144,6 @@ public record VariantRecord(
         return VariantRecordBuilder.builder(this).expectations(List.of()).build();
     }
 
-    /** Returns this variant with the bounds that failed as undecided, for a reason that is added to their details. */
-    public VariantRecord withoutBrokenBounds(String reason) {
-        return VariantRecordBuilder.builder(this)
-                .expectations(expectations.stream()
-                        .map(each -> each.grounds() != null && each.status() == Verdict.Status.BROKEN
-                                ? new Expectation(each.text(), Verdict.Status.UNDECIDED, each.detail() + "; " + reason)
-                                : each)
-                        .toList())
-                .build();
-    }
-
     /** Returns this variant with other latencies. */
     public VariantRecord withLatencies(SortedMap<String, Histogram> other) {
         return VariantRecordBuilder.builder(this).latencies(other).build();

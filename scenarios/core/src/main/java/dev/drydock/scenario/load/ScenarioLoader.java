@@ -30,7 +30,6 @@ import dev.drydock.scenario.text.RememberingFiles;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.scenario.text.Setting;
 import dev.drydock.scenario.text.YamlPrinter;
-import dev.drydock.scenario.text.YamlValue;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.cluster.GroupMistake;
 import dev.drydock.sim.cluster.GroupSpec;
@@ -260,29 +259,16 @@ public final class ScenarioLoader {
             document.complain();
         } catch (Mistakes wrong) {
             if (document.isModelled() && wrong.all().getFirst().source().equals(text.name())) {
-                Document again = text.document(settings);
-                blameModel(again.root(), again, wrong.all().getFirst());
+                ModelMistakes.blame(
+                        wrong.all().getFirst(),
+                        text.document(settings),
+                        other -> read(other).isPresent() && !other.isWrong());
             }
             throw wrong;
         }
         return document.isModelled()
                 ? SameTraffic.of(scenario.orElseThrow(), read(text.unmodelled(settings), text, settings))
                 : scenario.orElseThrow();
-    }
-
-    /** Throws an error of the scenario at the model's key below {@code value} without which there would be none. */
-    private void blameModel(YamlValue value, Document document, Mistake mistake) throws Mistakes {
-        for (YamlValue part : value.entries().values()) {
-            blameModel(part, document, mistake);
-            if (part.isFromModel() && isValid(document.without(part.path()))) {
-                part.mistake(mistake.message());
-                document.complain();
-            }
-        }
-    }
-
-    private boolean isValid(Document document) {
-        return read(document).isPresent() && !document.isWrong();
     }
 
     /** Reads the scenario; errors are noted in the document. */

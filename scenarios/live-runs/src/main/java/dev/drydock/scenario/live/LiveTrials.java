@@ -17,12 +17,14 @@ import dev.drydock.live.plan.ServerPart;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.Checks;
 import dev.drydock.record.Evidence;
+import dev.drydock.record.Expectation;
 import dev.drydock.record.History;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.Operation;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.TrialOutcome;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.record.VariantRecordBuilder;
 import dev.drydock.record.Verdict;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Variant;
@@ -124,8 +126,21 @@ public final class LiveTrials implements TrialRunner {
             return run;
         }
         List<VariantRecord> variants = new ArrayList<>(run.variants());
-        variants.set(partial, variants.get(partial).withoutBrokenBounds("the trial was stopped"));
+        VariantRecord variant = variants.get(partial);
+        variants.set(
+                partial,
+                VariantRecordBuilder.builder(variant)
+                        .expectations(variant.expectations().stream()
+                                .map(LiveTrials::unbroken)
+                                .toList())
+                        .build());
         return run.withVariants(variants);
+    }
+
+    private static Expectation unbroken(Expectation each) {
+        return each.grounds() != null && each.status() == Verdict.Status.BROKEN
+                ? new Expectation(each.text(), Verdict.Status.UNDECIDED, each.detail() + "; the trial was stopped")
+                : each;
     }
 
     private synchronized void stoppedEarly(int variant) {
