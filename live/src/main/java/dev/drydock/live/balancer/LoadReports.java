@@ -12,8 +12,8 @@ import dev.drydock.protocol.balance.Load;
 import java.util.List;
 
 /**
- * Collects load reports of the servers with {@code GET /load}, for policies that use periodic reports. As in the simulator,
- * the latency between balancer and server does not delay them.
+ * Collects load reports of the servers at {@link WorkHeaders#REPORT_PATH}, for policies that use periodic reports.
+ * As in the simulator, the latency between balancer and server does not delay them.
  */
 final class LoadReports {
     private final World world;
@@ -42,25 +42,28 @@ final class LoadReports {
         long at = world.now();
         upstreams
                 .get(server)
-                .send(Upstream.Message.get("/load", new HeaderText()), Delays.NONE, new Upstream.Listener() {
-                    @Override
-                    public void answered(int status, Headers headers, byte[] body) {
-                        asked[server] = false;
-                        try {
-                            Load load = status == 200 ? WorkHeaders.readLoad(headers) : null;
-                            if (load != null) {
-                                long busyNanos = headers.number(WorkHeaders.BACKLOG, 0, 0, Long.MAX_VALUE);
-                                board.report(server, at, load.requests(), busyNanos);
+                .send(
+                        Upstream.Message.get(WorkHeaders.REPORT_PATH, new HeaderText()),
+                        Delays.NONE,
+                        new Upstream.Listener() {
+                            @Override
+                            public void answered(int status, Headers headers, byte[] body) {
+                                asked[server] = false;
+                                try {
+                                    Load load = status == 200 ? WorkHeaders.readLoad(headers) : null;
+                                    if (load != null) {
+                                        long busyNanos = headers.number(WorkHeaders.BACKLOG, 0, 0, Long.MAX_VALUE);
+                                        board.report(server, at, load.requests(), busyNanos);
+                                    }
+                                } catch (HttpException e) {
+                                    // The last report remains valid.
+                                }
                             }
-                        } catch (HttpException e) {
-                            // The last report remains valid.
-                        }
-                    }
 
-                    @Override
-                    public void failed(boolean refused) {
-                        asked[server] = false;
-                    }
-                });
+                            @Override
+                            public void failed(boolean refused) {
+                                asked[server] = false;
+                            }
+                        });
     }
 }

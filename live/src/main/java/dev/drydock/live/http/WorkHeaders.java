@@ -23,6 +23,8 @@ public final class WorkHeaders {
     public static final String HEDGED = "x-drydock-hedged";
     /** Where a server hears that the attempt in {@link #HEDGED} is no longer needed. That changes only its measures. */
     public static final String REPLACED_PATH = "/replaced";
+    /** Where a server gives its periodic load report. Unlike a probe, that is answered whatever becomes of requests. */
+    public static final String REPORT_PATH = "/report";
     /** In an attempt: 1 if the server is to report when it begins. */
     public static final String BEGUN = "x-drydock-begun";
     /** In a probe: its cost in nanoseconds of work. */

@@ -156,8 +156,9 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
             }
             case "/load" -> {
                 exchange.require("GET, HEAD");
-                load(exchange);
+                probe(exchange);
             }
+            case WorkHeaders.REPORT_PATH -> report(exchange);
             case WorkHeaders.REPLACED_PATH -> replaced(exchange);
             default -> throw new HttpException(404, "unknown path; use /work, /healthz or /load");
         }
@@ -247,7 +248,7 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
         }
     }
 
-    private void load(Exchange exchange) throws HttpException {
+    private void probe(Exchange exchange) throws HttpException {
         Condition condition = queue.condition();
         if (condition.refuses()) {
             throw new HttpException(503, "this server is shutting down");
@@ -256,12 +257,16 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
             return;
         }
         double cost = exchange.headers().number(WorkHeaders.COST, 0, 0, MOST_WORK_NANOS);
-        HeaderText headers =
-                WorkHeaders.writeLoad(queue.load(), HeaderText.json()).with(WorkHeaders.BACKLOG, queue.backlogNanos());
-        exchange.answer(200, headers, signature);
+        report(exchange);
         if (cost > 0) {
             queue.arrive(Job.cost(cost, loop.now()));
         }
+    }
+
+    private void report(Exchange exchange) {
+        HeaderText headers =
+                WorkHeaders.writeLoad(queue.load(), HeaderText.json()).with(WorkHeaders.BACKLOG, queue.backlogNanos());
+        exchange.answer(200, headers, signature);
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.drydock.live.balancer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drydock.engine.balance.BulletinBoard;
 import dev.drydock.engine.balance.Priorities;
 import dev.drydock.live.fleet.local.TestPorts;
 import dev.drydock.live.http.Draws;
@@ -292,7 +293,28 @@ class BalancerProcessTest {
                         .start(0);
             });
 
-            TestServers.await(() -> paths.contains("/load"));
+            TestServers.await(() -> paths.contains("/report"));
+        }
+    }
+
+    @Test
+    void loadReportsFollowAServerIntoABlackHoleAndOutOfIt() throws Exception {
+        ServerPart part = TestServers.server(0);
+        TestProcess server = harbour.start(part);
+        harbour.control(server, "/control/server", "{\"stalled\":true}");
+        try (Loop loop = new Loop("balancer", InternalErrors::report)) {
+            BulletinBoard board = loop.call(() -> {
+                ServerPlace place = TestServers.places(List.of(part)).getFirst();
+                List<Upstream> upstreams = List.of(new Upstream(loop, place, HttpLimits.DEFAULT, new Draws(1)));
+                return new LoadReports(new LoopWorld(loop, 1), BalancerPart.BoardPlan.CURRENT, upstreams).board();
+            });
+            loop.execute(() -> board.start(0));
+
+            CompletableFuture<HttpResponse<String>> held = harbour.work(server.at(), MILLI);
+            TestServers.await(() -> loop.call(() -> board.requestsAt(0)) == 1);
+            harbour.control(server, "/control/server", "{}");
+            TestServers.await(() -> loop.call(() -> board.requestsAt(0)) == 0);
+            held.cancel(true);
         }
     }
 
