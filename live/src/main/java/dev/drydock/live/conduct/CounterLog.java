@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
@@ -31,6 +32,9 @@ final class CounterLog {
     private final List<CounterReading> counted = new ArrayList<>();
     private final Map<Life, List<LiveRecord.Sampled>> sampled = new LinkedHashMap<>();
     private final Set<String> loads = new TreeSet<>();
+    /** One reading of a life at a time: if answers overtook each other, counters would seem to fall, as in a restart. */
+    private final Map<Life, Object> turns = new ConcurrentHashMap<>();
+
     private boolean closed;
 
     private record Life(String process, int number) {}
@@ -76,7 +80,9 @@ final class CounterLog {
             if (loads.contains(name)) {
                 processes.commands().call(name, "/control/progress", null);
             } else {
-                take(life, processes.commands().call(name, "/control/measured", Map.of("timings", timings)));
+                synchronized (turns.computeIfAbsent(life, any -> new Object())) {
+                    take(life, processes.commands().call(name, "/control/measured", Map.of("timings", timings)));
+                }
             }
             return true;
         } catch (ControlException | JacksonException e) {

@@ -49,6 +49,11 @@ final class ControlPorts implements AutoCloseable {
         processes.start(name);
     }
 
+    /** Lets a process answer on a further path. */
+    void register(String name, String path, ControlPort.Handler handler) {
+        ports.get(name).register(path, handler);
+    }
+
     /** Returns the last body that a process received on a path. */
     JsonNode lastBody(String name, String path) {
         return lastBody.get(name + path);
