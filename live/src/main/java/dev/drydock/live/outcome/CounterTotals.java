@@ -37,7 +37,15 @@ final class CounterTotals {
         }
         readings.forEach((process, some) -> {
             some.sort(Comparator.comparingLong(CounterReading::nanos));
-            counts.byProcess.put(process, totals(some, births(process, data.events()), data.beganNanos()));
+            NavigableSet<Long> births = births(process, data.events());
+            NavigableSet<Long> wakes = new TreeSet<>(births);
+            data.actions().stream()
+                    .filter(action -> action.what() == ControllerAction.What.RESUMED
+                            && action.subject().equals(process))
+                    .forEach(action -> wakes.add(action.nanos()));
+            SortedMap<String, NavigableMap<Long, Long>> totals = totals(some, births, data.beganNanos());
+            totals.values().forEach(total -> wakes.forEach(wake -> standStill(total, wake - data.beganNanos())));
+            counts.byProcess.put(process, totals);
         });
         return counts;
     }
@@ -71,6 +79,13 @@ final class CounterTotals {
             before = reading;
         }
         return totals;
+    }
+
+    /** Keeps a counter at the reading that was taken before its process was killed or frozen, until that runs again. */
+    private static void standStill(NavigableMap<Long, Long> total, long until) {
+        if (until > 0) {
+            total.put(until, total.floorEntry(until).getValue());
+        }
     }
 
     private static boolean isLaterLife(CounterReading before, CounterReading after, NavigableSet<Long> births) {

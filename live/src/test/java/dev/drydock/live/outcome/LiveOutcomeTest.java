@@ -34,6 +34,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LiveOutcomeTest {
     /** When runs begin, by the clock that processes share. */
@@ -194,6 +196,24 @@ class LiveOutcomeTest {
                 .containsEntry(Measures.BYTES_SENT, 1_270.0)
                 .containsEntry(Measures.MESSAGES_PER_OPERATION, 63.5)
                 .containsEntry(Measures.SYNCS_PER_OPERATION, (3 + 2 + 9) / 2.0);
+    }
+
+    /** n1 is down from 400 to 790, and n2 is frozen. */
+    @ParameterizedTest
+    @ValueSource(strings = {"n1", "n2"})
+    void aProcessCountsNothingWhileItDoesNotRun(String node) {
+        CounterTotals counts = CounterTotals.of(killed(
+                List.of(
+                        new ControllerAction(BEGAN + 400, ControllerAction.What.PAUSED, "n2", ""),
+                        new ControllerAction(BEGAN + 790, ControllerAction.What.RESUMED, "n2", "")),
+                Optional.empty(),
+                List.of(),
+                List.of(
+                        counted(node, 390, Map.of("syncs", 4L)),
+                        counted(node, 990, Map.of("syncs", node.equals("n1") ? 60L : 64L)))));
+
+        assertThat(counts.sum(node::equals, "syncs", 700)).isEqualTo(4);
+        assertThat(counts.sum(node::equals, "syncs", 890)).isEqualTo(34);
     }
 
     @Test
