@@ -175,6 +175,9 @@ final class Proxy extends Dispatcher<ProxyRequest, ProxyAttempt> implements Auto
 
     @Override
     protected ProxyAttempt open(ProxyRequest request, int server, long deadline) {
+        if (request.attempts() > 0 && "1".equals(request.exchange.headers().value(WorkHeaders.ANNOUNCE))) {
+            request.exchange.begun();
+        }
         return new ProxyAttempt(this, request, server, deadline);
     }
 

@@ -19,6 +19,8 @@ public final class WorkHeaders {
     public static final String ATTEMPT = "x-drydock-attempt";
     /** In an attempt: when its caller stops waiting, by {@link System#nanoTime}. */
     public static final String DEADLINE = "x-drydock-deadline";
+    /** In a request: 1 if the balancer is to announce each retry and hedge with the status 102, as no answer may follow. */
+    public static final String ANNOUNCE = "x-drydock-announce";
     /** In an attempt: its identifier, if another may take its place without cancelling it; see {@link #REPLACED_PATH}. */
     public static final String HEDGED = "x-drydock-hedged";
     /** Where a server hears that the attempt in {@link #HEDGED} is no longer needed. That changes only its measures. */

@@ -73,6 +73,11 @@ final class Connections {
             exchange.call =
                     peer.send(exchange.method, exchange.path, exchange.headers, exchange.body, new HttpPeer.Listener() {
                         @Override
+                        public void begun() {
+                            exchange.begun();
+                        }
+
+                        @Override
                         public void answered(int status, Headers headers, byte[] body) {
                             over(exchange, () -> exchange.answered(status, headers, body));
                         }

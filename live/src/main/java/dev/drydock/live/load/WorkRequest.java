@@ -14,6 +14,9 @@ final class WorkRequest extends OutgoingRequest {
     private final Sent sent;
     private final Consumer<Arrived> then;
 
+    /** As far as its balancer has announced them. */
+    private int attempts = 1;
+
     /**
      * What is known of a request when it is sent. Times are since the start of the run.
      *
@@ -24,10 +27,20 @@ final class WorkRequest extends OutgoingRequest {
     record Sent(long id, int balancer, long intended, long at, long latest, boolean byServer) {}
 
     WorkRequest(LoadLoop loop, Sent sent, HeaderText headers, Consumer<Arrived> then) {
-        super("POST", "/work", headers.with(WorkHeaders.REQUEST, sent.id()), NOTHING, loop.machineTime(sent.latest()));
+        super(
+                "POST",
+                "/work",
+                headers.with(WorkHeaders.REQUEST, sent.id()).with(WorkHeaders.ANNOUNCE, 1),
+                NOTHING,
+                loop.machineTime(sent.latest()));
         this.loop = loop;
         this.sent = sent;
         this.then = then;
+    }
+
+    @Override
+    public void begun() {
+        attempts++;
     }
 
     @Override
@@ -52,7 +65,7 @@ final class WorkRequest extends OutgoingRequest {
 
     /** Returns its line if no answer comes. */
     Arrived unanswered() {
-        return line(-1, new WorkWire.WorkAnswer(Ended.TIMED_OUT, 0, 0, null), new Symptom(0, null, null));
+        return line(-1, new WorkWire.WorkAnswer(Ended.TIMED_OUT, 0, attempts, null), new Symptom(0, null, null));
     }
 
     private Arrived line(long at, WorkWire.WorkAnswer answer, Symptom symptom) {

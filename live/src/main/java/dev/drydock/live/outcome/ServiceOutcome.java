@@ -135,7 +135,7 @@ final class ServiceOutcome {
                 stats.began(now);
                 if (request.endedNanos() == Long.MAX_VALUE) {
                     stats.unanswered(now, request.patienceNanos());
-                    // Only an answer tells the number of attempts.
+                    // A stop leaves the number of attempts unknown.
                     calls.unanswered(now, Math.max(1, request.attempts()));
                 }
             }

@@ -10,10 +10,15 @@ import dev.drydock.balance.health.CheckOptions;
 import dev.drydock.balance.health.EjectionOptions;
 import dev.drydock.balance.health.HealthOptions;
 import dev.drydock.engine.balance.Priorities;
+import dev.drydock.live.load.Runs;
+import dev.drydock.live.load.TrafficLoad;
 import dev.drydock.live.plan.BalancerPart;
 import dev.drydock.live.plan.BalancerPart.ServerPlace;
 import dev.drydock.live.plan.Delays;
+import dev.drydock.live.plan.LoadBounds;
+import dev.drydock.live.plan.Longs;
 import dev.drydock.live.plan.ServerPart;
+import dev.drydock.live.plan.TrafficPart;
 import dev.drydock.live.service.HangGuard;
 import dev.drydock.live.service.TestServers;
 import dev.drydock.live.service.TestServers.TestProcess;
@@ -203,6 +208,26 @@ class ResilienceTest {
         assertThat(harbour.counter(balancer, "attempts.cancelled.s1")).isPositive();
         // An attempt may be cancelled before the server has read it.
         TestServers.await(() -> isServed(balancer) && harbour.counter(first, "requests.withdrawn") > 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1", "3"})
+    void theLoadGeneratorKnowsTheAttemptsOfARequestThatIsNeverAnswered(int hedges) throws Exception {
+        trouble("{\"loses\":1}");
+        parts.removeLast();
+        HedgeOptions hedge = new HedgeOptions(new HedgeOptions.Fixed(MILLI), hedges, false, Optional.empty());
+        TestProcess balancer = balancer(
+                Optional.of(caller(Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(hedge))),
+                Optional.empty());
+        Longs zero = Longs.of(0);
+        TrafficPart.Script one = new TrafficPart.Script(0, zero, Longs.NONE, zero, zero, zero, zero);
+        try (TrafficLoad load = new TrafficLoad(
+                new TrafficPart("api", one, MILLI, List.of(balancer.at()), HangGuard.NANOS, LoadBounds.DEFAULT))) {
+            load.begin(System.nanoTime());
+
+            TestServers.await(() -> Runs.results(load).requests().stream()
+                    .anyMatch(each -> each.request().attempts() == 1 + hedges));
+        }
     }
 
     private TestProcess silentCaller(boolean hedges) throws Exception {

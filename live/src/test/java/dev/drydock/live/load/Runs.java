@@ -30,7 +30,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Load scripts for tests, and their results. */
-final class Runs {
+public final class Runs {
     static final long MILLI = 1_000_000;
     static final long SECOND = 1_000 * MILLI;
     static final Patience PATIENT = new Patience(HangGuard.NANOS, HangGuard.NANOS, HangGuard.NANOS);
@@ -111,7 +111,7 @@ final class Runs {
     }
 
     /** Returns the results so far of a generator in this process. */
-    static LoadResults results(Generator generator) {
+    public static LoadResults results(Generator generator) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try {
             generator.result(out);
