@@ -94,11 +94,11 @@ public final class BuildComparison {
         List<Benchmark> common =
                 race.benchmarks().stream().filter(before::containsKey).toList();
         this.race = race;
-        this.benchmarks = shard.of(common);
+        // The saved results may be those of this shard alone, so they have no say in what belongs to it.
+        List<Benchmark> own = shard.of(race.benchmarks());
+        this.benchmarks = own.stream().filter(before::containsKey).toList();
         this.anyInCommon = !common.isEmpty();
-        this.unmatched = shard.of(race.benchmarks().stream()
-                .filter(each -> !before.containsKey(each))
-                .toList());
+        this.unmatched = own.stream().filter(each -> !before.containsKey(each)).toList();
         this.measuring = (benchmark, number, progress, clock) ->
                 new CountMeasurement(race, benchmark, number, before.get(benchmark), origin, progress);
         this.origin = origin;

@@ -503,6 +503,24 @@ class BuildComparisonTest {
         assertThat(compared).containsExactly("a", "c", "b");
     }
 
+    /** Runners may keep one file of results together, or one each. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shardsCompareAllSavedCounts(boolean ownFiles) {
+        IntStream.range(0, 7).forEach(i -> race.with("b" + i, SAME));
+        List<ComparedBenchmark> all =
+                run().stream().map(each -> ((Compared) each).result()).toList();
+        for (int number = 1; number <= 3; number++) {
+            shard = new Shard(number, 3);
+            List<ComparedBenchmark> own =
+                    run().stream().map(each -> ((Compared) each).result()).toList();
+
+            assertThat(sinceSaved(ownFiles ? own : all))
+                    .map(Compared::benchmark)
+                    .isEqualTo(own.stream().map(ComparedBenchmark::benchmark).toList());
+        }
+    }
+
     @Test
     void allocationsInAFewTurnsCount() {
         race.with("a", rarely(0, 1000)).with("b", rarely(1000, 1000), rarely(900, 1100), rarely(1100, 900));
