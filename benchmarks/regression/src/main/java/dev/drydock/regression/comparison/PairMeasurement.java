@@ -92,7 +92,7 @@ final class PairMeasurement implements Measurement {
     }
 
     private boolean isTimeOpen() {
-        return answer.map(now -> now.needsMore(rule) && (isComparable() || times.counted() < 2))
+        return answer.map(now -> isComparable() ? now.needsMore(rule) : times.counted() < rule.fewest())
                 .orElse(true);
     }
 
@@ -221,9 +221,9 @@ final class PairMeasurement implements Measurement {
                                 && (rounds < rule.fewest() || change.morePairs() <= rule.fewest()));
     }
 
-    /** A single process may have been cold, or have had other counts by chance. */
+    /** A single process may have been cold, and a counter with few values may be the same in several by chance. */
     private boolean hasUnconfirmedCounts() {
-        return times.counted() < CountMeasurement.PROCESSES
+        return times.counted() < (isComparable() ? CountMeasurement.PROCESSES : rule.fewest())
                 && isOpen()
                 && !counts.changed().isEmpty();
     }
