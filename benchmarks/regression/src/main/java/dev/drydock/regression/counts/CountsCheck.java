@@ -12,19 +12,22 @@ import dev.drydock.regression.counts.CountFinding.Same;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.function.Supplier;
+import java.util.function.IntFunction;
 
 /** Measures benchmarks in short processes, and compares their counts with the accepted ones. */
 public final class CountsCheck {
     /** A change must occur in each of this many processes, otherwise it is considered random. */
     private static final int PROCESSES = 3;
 
+    /** A count is accepted as exact if this many processes agree. Fewer often do by chance, and later checks would fail. */
+    private static final int AGREEING = 6;
+
     private final AcceptedCounts accepted;
     private final boolean accepting;
 
     /**
      * @param jdk the major version of the Java that runs the benchmarks
-     * @param accepting whether the measured counts will be accepted; a second process then shows which of them are
+     * @param accepting whether the measured counts will be accepted; further processes then show which of them are
      *     exact
      */
     public CountsCheck(AcceptedCounts accepted, int jdk, boolean accepting) {
@@ -49,17 +52,30 @@ public final class CountsCheck {
      * @param longFork for the mean bytes, which are taken from its warm-up
      */
     public CountFinding check(Benchmark benchmark, Fork shortFork, Fork longFork) {
-        Supplier<Counts> measure = () -> Counts.of(shortFork.run(benchmark), longFork.run(benchmark));
         Optional<Counts> before = accepted.of(benchmark);
         try {
-            Counts now = measure.get();
+            List<ProcessTurn> turns = shortFork.run(benchmark);
+            List<ProcessTurn> longTurns = longFork.run(benchmark);
+            Counts now = Counts.of(turns, longTurns);
+            // The last processes only show which counts are exact, so they need no mean of their own.
+            IntFunction<Counts> measure = number ->
+                    Counts.of(shortFork.run(benchmark), number < PROCESSES ? longFork.run(benchmark) : longTurns);
             if (before.isPresent()) {
                 return compared(measure, benchmark, completed(before.get(), now), now);
             }
-            return new New(benchmark, accepting ? now.and(measure.get(), AllocatedBytes.margin(benchmark)) : now);
+            return new New(benchmark, accepting ? confirmed(now, 1, measure, AllocatedBytes.margin(benchmark)) : now);
         } catch (BrokenBenchmark e) {
             return new Broken(benchmark, e.getMessage());
         }
+    }
+
+    /** Adds the processes that accepting needs to those that were measured. */
+    private static Counts confirmed(Counts counts, int measured, IntFunction<Counts> measure, double margin) {
+        Counts all = counts;
+        for (int i = measured; i < AGREEING; i++) {
+            all = all.and(measure.apply(i), margin);
+        }
+        return all;
     }
 
     /** Files of version 0.3.0 have no mean. */
@@ -69,20 +85,22 @@ public final class CountsCheck {
                 : before;
     }
 
-    private CountFinding compared(Supplier<Counts> measure, Benchmark benchmark, Counts before, Counts first) {
+    private CountFinding compared(IntFunction<Counts> measure, Benchmark benchmark, Counts before, Counts first) {
         double margin = AllocatedBytes.margin(benchmark);
         Counts now = first;
         SortedSet<String> names = first.changesSince(before, margin);
         for (int i = 1; i < PROCESSES && !names.isEmpty(); i++) {
-            Counts again = measure.get();
+            Counts again = measure.apply(i);
             names.retainAll(again.changesSince(before, margin));
             now = now.and(again, margin);
         }
-        if (accepting && names.isEmpty()) {
+        if (accepting && !names.isEmpty()) {
+            now = confirmed(now, PROCESSES, measure, margin);
+        } else if (accepting) {
             // An improvement passes the check, but must be accepted too, or its reversal would pass as well.
             names = before.changesSince(now, margin);
-            for (int i = 1; i < PROCESSES && !names.isEmpty(); i++) {
-                now = now.and(measure.get(), margin);
+            for (int i = 1; i < AGREEING && !names.isEmpty(); i++) {
+                now = now.and(measure.apply(i), margin);
                 names.retainAll(before.changesSince(now, margin));
             }
         }

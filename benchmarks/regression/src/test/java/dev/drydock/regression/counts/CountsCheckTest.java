@@ -15,6 +15,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongFunction;
@@ -28,6 +29,7 @@ class CountsCheckTest {
 
     private final Deque<List<ProcessTurn>> forks = new ArrayDeque<>();
     private final Deque<List<ProcessTurn>> longForks = new ArrayDeque<>();
+    private List<ProcessTurn> lastFork;
 
     private static ProcessTurn turn(boolean warmup, double bytes, double events) {
         return new ProcessTurn(0, warmup, 10, 1, 1, bytes, Map.of("events", events));
@@ -42,7 +44,7 @@ class CountsCheckTest {
         return new CountsCheck(accepted, 25, accepting)
                 .check(
                         STEP,
-                        benchmark -> forks.removeFirst(),
+                        benchmark -> forks.isEmpty() && accepting ? lastFork : (lastFork = forks.removeFirst()),
                         benchmark -> longForks.isEmpty() ? List.of() : longForks.removeFirst());
     }
 
@@ -216,6 +218,25 @@ class CountsCheckTest {
             assertThat(fresh.now().exact()).containsOnlyKeys("events");
             assertThat(fresh.now().varying()).containsExactly("bytes");
         });
+    }
+
+    /** Each process draws other data, and some agree by chance. */
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3, 5})
+    void countsThatDifferBetweenProcessesDoNotFailTheSameCode(int values) {
+        Random random = new Random(1);
+        CountsCheck.Fork fork =
+                any -> List.of(turn(false, random.nextGaussian(10_000, 40 * values), random.nextInt(values)));
+        int failed = 0;
+        for (int run = 0; run < 500; run++) {
+            AcceptedCounts file = new AcceptedCounts(25, List.of());
+            for (int again = 0; again < 2; again++) {
+                file = file.accepting(List.of(new CountsCheck(file, 25, true).check(STEP, fork)), 25);
+                failed += new CountsCheck(file, 25, false).check(STEP, fork) instanceof Changed ? 1 : 0;
+            }
+        }
+
+        assertThat(failed).as("of 1,000 checks").isLessThan(15);
     }
 
     @Test
