@@ -14,6 +14,9 @@ public final class AllocatedBytes {
     private static final double MARGIN = 0.005;
     private static final double SCENARIO_MARGIN = 0.04;
 
+    /** The bytes of two results may differ by this many times the scatter of their few forks. */
+    private static final int SCATTERS = 3;
+
     private AllocatedBytes() {}
 
     /**
@@ -27,6 +30,8 @@ public final class AllocatedBytes {
 
     /** Relative change below which a difference in these bytes is considered random. */
     public static double margin(Benchmark benchmark, ComparedBenchmark.Count bytes) {
-        return bytes.mean() ? MARGIN_OF_MEANS : margin(benchmark);
+        // The margin of a scenario already allows for its forks.
+        double scatter = benchmark.isScenario() ? 0 : SCATTERS * bytes.scatter();
+        return bytes.mean() ? MARGIN_OF_MEANS : Math.min(MARGIN_OF_MEANS, margin(benchmark) + scatter);
     }
 }

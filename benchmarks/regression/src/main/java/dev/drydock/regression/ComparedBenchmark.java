@@ -86,11 +86,12 @@ public record ComparedBenchmark(
      *
      * @param mean true if it is the mean of turns or forks that differ, and therefore not exact
      * @param overhead true if bytes differ only because JMH's own are divided among more or fewer operations
+     * @param scatter the share by which forks differ in bytes that are no means; 0 if they agree
      */
-    public record Count(double before, double after, boolean mean, boolean overhead) {
+    public record Count(double before, double after, boolean mean, boolean overhead, double scatter) {
         /** Creates a count whose difference is the benchmark's. */
         public Count(double before, double after, boolean mean) {
-            this(before, after, mean, false);
+            this(before, after, mean, false, 0);
         }
 
         /** Creates an exact count. */

@@ -1,5 +1,6 @@
 package dev.drydock.regression.comparison;
 
+import dev.drydock.regression.AllocatedBytes;
 import dev.drydock.regression.ComparedBenchmark.Count;
 import dev.drydock.regression.ProcessTurn;
 import java.util.List;
@@ -19,6 +20,7 @@ final class ComparedBytes {
     private boolean saved;
     private boolean savedLowest;
     private boolean savedMean;
+    private double savedScatter;
 
     /** @param margin the relative difference that may be chance */
     ComparedBytes(double margin) {
@@ -32,6 +34,7 @@ final class ComparedBytes {
         saved = true;
         savedLowest = !at.isEmpty() && at.compareTo(MEANS_SINCE) < 0;
         savedMean = bytes.mean();
+        savedScatter = bytes.scatter();
     }
 
     /** @param first the side that is side 0 of the round */
@@ -47,9 +50,7 @@ final class ComparedBytes {
 
     /** Returns the bytes of both builds; empty unless both have some. */
     Optional<Count> count() {
-        return before.isEmpty() || after.isEmpty()
-                ? Optional.empty()
-                : means().or(() -> Optional.of(withOverhead(lowest())));
+        return before.isEmpty() || after.isEmpty() ? Optional.empty() : means().or(() -> Optional.of(marked(lowest())));
     }
 
     /** Returns the bytes if they differ by more than chance. */
@@ -59,7 +60,8 @@ final class ComparedBytes {
 
     /** Returns true if the bytes of a single process would be a poor baseline for the next comparison. */
     boolean mayVary() {
-        return count().filter(bytes -> savedMean || bytes.mean()).isPresent();
+        return count().filter(bytes -> savedMean || bytes.mean() || bytes.scatter() > 0)
+                .isPresent();
     }
 
     /** Returns true if the new build seems to allocate more, but further rounds are needed to rule out chance. */
@@ -79,13 +81,24 @@ final class ComparedBytes {
         return new Count(before.withoutLuck(before.low()), after.withoutLuck(saved ? before.low() : after.low()));
     }
 
-    /** Marks a difference that JMH's own bytes explain, which a history could not tell from a step. */
-    private Count withOverhead(Count lowest) {
+    /** Marks what JMH's own bytes or the scatter of forks explain, which a history could not tell from a step. */
+    private Count marked(Count lowest) {
         double gap = Math.abs(lowest.after() - lowest.before());
         double less = Math.min(lowest.after(), lowest.before());
         double ofJmh = lowest.after() > lowest.before() ? moreOfJmh(after, before) : moreOfJmh(before, after);
         return new Count(
-                lowest.before(), lowest.after(), false, after.isApart(gap, less) && !after.isApart(gap - ofJmh, less));
+                lowest.before(),
+                lowest.after(),
+                false,
+                after.isApart(gap, less) && !after.isApart(gap - ofJmh, less),
+                scatter());
+    }
+
+    /** The few forks of one build may agree by chance, so a saved scatter fades only gradually. */
+    private double scatter() {
+        return savedScatter * after.low() >= AllocatedBytes.LEAST
+                ? (savedScatter + after.scatter()) / 2
+                : Math.max(before.scatter(), after.scatter());
     }
 
     /** A lowest turn shows nothing if it is below a mean or differs between forks, so the means must decide. */

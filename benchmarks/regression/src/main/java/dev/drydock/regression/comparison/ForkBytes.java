@@ -5,6 +5,7 @@ import dev.drydock.regression.ProcessTurn;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -86,6 +87,14 @@ final class ForkBytes {
     /** Returns true if the middle forks differ by more than JMH's own bytes. */
     boolean varies() {
         return !middleAgrees(ofJmh());
+    }
+
+    /** Returns the share by which the middle forks differ; 0 if half of all have the same bytes, and the others are unusual. */
+    double scatter() {
+        int half = Math.min(forks.size(), Math.max(2, (forks.size() + 1) / 2));
+        boolean same = IntStream.rangeClosed(0, forks.size() - half)
+                .anyMatch(i -> bytes(i + half - 1) - bytes(i) < AllocatedBytes.LEAST);
+        return same ? 0 : 1 - middle().low() / middle().high();
     }
 
     /** Returns true if a gap above these bytes is more than chance. */

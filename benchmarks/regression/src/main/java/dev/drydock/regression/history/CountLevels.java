@@ -40,7 +40,14 @@ final class CountLevels implements Levels {
      * @param baseline the index of the level that it was compared with
      */
     private record Level(
-            String reference, Point point, double measured, double tolerance, int jdk, int index, int baseline) {}
+            String reference,
+            Point point,
+            double measured,
+            double tolerance,
+            boolean mean,
+            int jdk,
+            int index,
+            int baseline) {}
 
     private record Counted(String oldBuild, String newBuild, String at, int jdk, Count count) {}
 
@@ -127,11 +134,11 @@ final class CountLevels implements Levels {
         double tolerance = name.equals(AllocatedBytes.NAME) ? AllocatedBytes.margin(benchmark, count) : 0;
         if (!levels.containsKey(result.oldBuild)) {
             Point first = new Point(result.oldBuild, "", count.before());
-            add(new Level(result.oldBuild, first, count.before(), tolerance, result.jdk, 0, 0));
+            add(new Level(result.oldBuild, first, count.before(), tolerance, count.mean(), result.jdk, 0, 0));
         }
         Level old = levels.get(result.oldBuild);
         boolean changed = old.jdk != result.jdk
-                || old.tolerance != tolerance
+                || old.mean != count.mean()
                 || (CountSteps.isStep(old.measured, count.before(), tolerance)
                         && apart(old.measured, count.before()) >= noise);
         double before = changed ? count.before() : old.measured;
@@ -144,7 +151,7 @@ final class CountLevels implements Levels {
         }
         Point point = new Point(result.newBuild, result.at, Math.max(Math.min(0, count.after()), value));
         int index = scales.get(old.reference).size();
-        add(new Level(old.reference, point, count.after(), tolerance, result.jdk, index, old.index));
+        add(new Level(old.reference, point, count.after(), tolerance, count.mean(), result.jdk, index, old.index));
     }
 
     /** Adds a point. Its build stays on its first scale. */

@@ -137,9 +137,12 @@ public final class ResultJson {
             Boolean mean,
 
             @Json(value = "True if JMH's own bytes explain the difference.", omitEmpty = true)
-            Boolean overhead) {
+            Boolean overhead,
+
+            @Json(value = "Share by which forks differ.", omitEmpty = true)
+            Double scatter) {
         Count count() {
-            return new Count(old, newer, Boolean.TRUE.equals(mean), Boolean.TRUE.equals(overhead));
+            return new Count(old, newer, Boolean.TRUE.equals(mean), Boolean.TRUE.equals(overhead), orZero(scatter));
         }
     }
 
@@ -154,7 +157,8 @@ public final class ResultJson {
                                 count.before(),
                                 count.after(),
                                 count.mean() ? true : null,
-                                count.overhead() ? true : null)));
+                                count.overhead() ? true : null,
+                                count.scatter() > 0 ? rounded(count.scatter()) : null)));
         Sides bytes = counts.remove(AllocatedBytes.NAME);
         SortedMap<String, Other> parts = new TreeMap<>();
         result.parts().forEach((name, change) -> parts.put(name, other(change, change.margin())));

@@ -17,8 +17,10 @@ import dev.drydock.regression.comparison.GivenRace.Given;
 import dev.drydock.regression.decision.DecisionRule;
 import dev.drydock.regression.history.ResultFile;
 import dev.drydock.regression.history.ResultHistory;
+import dev.drydock.regression.history.ResultJson;
 import dev.drydock.stats.Steps.Step;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -326,6 +328,49 @@ class BuildComparisonTest {
                     .isLessThan(6);
             outcomes = sinceSaved(outcomes.stream().map(Compared::result).toList());
         }
+    }
+
+    /** Histories of 16 builds, of which the ninth allocates more by some times the scatter. */
+    @ParameterizedTest
+    @ValueSource(strings = {"parent", "release", "saved"})
+    void bytesThatDifferInEveryForkHaveOnlyTheirTrueStep(String baseline, @TempDir Path folder) throws IOException {
+        Random random = new Random(1);
+        List<ComparedBenchmark> results = List.of();
+        List<String> lines = new ArrayList<>();
+        for (int build = 1; build <= 16; build++) {
+            int old = baseline.equals("release") ? 0 : build - 1;
+            boolean alone = baseline.equals("saved") && build > 1;
+            for (int i = 0; i < 40; i++) {
+                double spread = new double[] {0.001, 0.003, 0.005, 0.01, 0.02}[i % 5];
+                double rise = spread < 0.002 ? 0.03 : spread < 0.004 ? 0.06 : 0.2;
+                double now = 10_000 * (build < 9 ? 1 : 1 + rise);
+                double first = alone ? now : 10_000 * (old < 9 ? 1 : 1 + rise);
+                race.with(
+                        "b" + i,
+                        () -> pair(
+                                        1,
+                                        first * random.nextGaussian(1, spread),
+                                        now * random.nextGaussian(1, spread),
+                                        7,
+                                        7)
+                                .turns());
+            }
+            ComparisonOrigin origin = new ComparisonOrigin("c" + old, "c" + build, "", "");
+            comparison = alone
+                    ? new BuildComparison(race, shard, results, origin)
+                    : new BuildComparison(race, shard, DecisionRule.of(0.03, 20), origin, any -> List.of());
+            results = comparison.run(progress, budget).stream()
+                    .map(each -> ((Compared) each).result())
+                    .toList();
+            results.forEach(each -> lines.add(ResultJson.write(each)));
+        }
+
+        Path file = Files.write(folder.resolve("results.jsonl"), lines);
+        List<Step> steps = ResultHistory.read(file, 0.03, any -> true).curves().stream()
+                .flatMap(curve -> curve.steps().stream())
+                .toList();
+        assertThat(steps).filteredOn(step -> step.at() != 9).hasSizeLessThan(3);
+        assertThat(steps).filteredOn(step -> step.at() == 9).hasSizeGreaterThan(35);
     }
 
     @Test
