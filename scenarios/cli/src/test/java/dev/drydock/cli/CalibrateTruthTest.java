@@ -469,6 +469,9 @@ class CalibrateTruthTest {
                 "{ traffic: { arrivals: { poisson: 90/s } }, work: 1ms, balancer: { policy: random, latency: 1ms } }";
         assertThat(causes(SLOW + "sweep: { services.web: [" + web + "] }", "{}", "{}"))
                 .isEmpty();
+        String unequal = SLOW.replace("30/s", "1/s") + "  web: " + web.replace("90/s", "200/s") + "\n";
+        String delays = "services: { api: { balancer: { latency: 2.5ms } }, web: { balancer: { latency: 1.1ms } } }";
+        assertThat(causes(unequal, delays, delays)).isEmpty();
     }
 
     @Test

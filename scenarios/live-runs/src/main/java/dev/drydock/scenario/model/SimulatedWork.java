@@ -22,6 +22,7 @@ final class SimulatedWork implements ServiceWitness {
     private final Map<String, Timings> sizes = new TreeMap<>();
     private final Map<String, Long> attempts = new TreeMap<>();
     private final Map<String, Long> checks = new TreeMap<>();
+    private final Map<String, Long> requests = new TreeMap<>();
     private final boolean timesChecks;
     private ServicesSpec running;
     private long stoppedNanos;
@@ -83,12 +84,24 @@ final class SimulatedWork implements ServiceWitness {
         return shares;
     }
 
+    /** Returns the number of requests that have reached the balancers of a service in all trials so far. */
+    long requests(String service) {
+        return requests.getOrDefault(service, 0L);
+    }
+
     static String process(String service, int server) {
         return service + "-" + ServerSpec.name(server);
     }
 
     private boolean isTimed(long now) {
         return now >= running.measure().warmupNanos() && now < stoppedNanos;
+    }
+
+    @Override
+    public void arrived(long now, int service, int balancer, int request) {
+        if (isTimed(now)) {
+            requests.merge(running.services().get(service).name(), 1L, Long::sum);
+        }
     }
 
     @Override

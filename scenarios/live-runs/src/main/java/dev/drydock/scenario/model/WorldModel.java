@@ -16,6 +16,7 @@ import dev.drydock.sim.service.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,7 @@ import java.util.Optional;
 public final class WorldModel {
     private final List<Sampled> times = new ArrayList<>();
     private final Map<Kind, String> parts = new EnumMap<>(Kind.class);
+    private final Map<String, Long> requests = new HashMap<>();
 
     private WorldModel() {}
 
@@ -52,7 +54,7 @@ public final class WorldModel {
                             beyond(
                                     scenario.network().jitter(),
                                     planned.scenario().network().jitter()));
-                    scenario.services().forEach(service -> world.addBalancer(service, planned.scenario()));
+                    scenario.services().forEach(service -> world.addBalancer(service, planned.scenario(), work));
                 }
             }
         }
@@ -74,7 +76,7 @@ public final class WorldModel {
     }
 
     /** A live balancer's time is without its planned latency, and a model has half of it in each direction. */
-    private void addBalancer(ServiceSpec service, Scenario live) {
+    private void addBalancer(ServiceSpec service, Scenario live, SimulatedWork work) {
         if (live.services().stream().anyMatch(PlannedTimes::holdsRequests)) {
             parts.put(Kind.PROXY, "caller.limit.queue");
         }
@@ -82,8 +84,12 @@ public final class WorldModel {
                 .filter(each -> each.name().equals(service.name()))
                 .findFirst()
                 .flatMap(each -> each.balancer().latency());
+        // Live times are pooled, so each service of each variant counts as often as it got a request.
+        long earlier = requests.getOrDefault(service.name(), 0L);
+        requests.put(service.name(), work.requests(service.name()));
         add(
                 Kind.PROXY,
+                work.requests(service.name()) - earlier,
                 Arrays.stream(beyond(service.balancer().latency(), planned))
                         .map(each -> 2 * each)
                         .toArray());
@@ -98,7 +104,12 @@ public final class WorldModel {
     }
 
     private void add(Kind kind, long[] nanos) {
-        times.add(new Sampled(kind, "", 1, Arrays.stream(nanos).sorted().boxed().toList()));
+        add(kind, 1, nanos);
+    }
+
+    private void add(Kind kind, long count, long[] nanos) {
+        times.add(new Sampled(
+                kind, "", count, Arrays.stream(nanos).sorted().boxed().toList()));
     }
 
     private static long[] quantiles(Optional<Distribution> time) {
