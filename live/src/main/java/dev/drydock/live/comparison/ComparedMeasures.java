@@ -75,8 +75,8 @@ final class ComparedMeasures {
      * Compares the time without a leader after each fault that both runs have, except where there always was a leader.
      */
     List<Compared> faults() {
-        List<List<AfterFault>> theirs = FaultTimes.of(simulated, endNanos);
-        List<List<AfterFault>> ours = FaultTimes.of(measured, endNanos);
+        List<List<AfterFault>> theirs = FaultTimes.of(simulated, simulated, endNanos);
+        List<List<AfterFault>> ours = FaultTimes.of(measured, simulated, endNanos);
         int common = Math.min(fewest(theirs), fewest(ours));
         List<Compared> all = new ArrayList<>();
         for (int i = 0; i < common; i++) {

@@ -9,6 +9,7 @@ import dev.drydock.record.course.LeaderGaps.Gap;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Times without a leader after each fault of a trial. Faults of different trials are matched by their order. */
 final class FaultTimes {
@@ -26,26 +27,62 @@ final class FaultTimes {
      */
     record AfterFault(String what, long leaderlessNanos, boolean ended) {}
 
-    /** Returns the faults of every trial with a recorded timeline, in order. */
-    static List<List<AfterFault>> of(VariantRecord variant, long endNanos) {
-        return variant.trials().stream()
-                .filter(trial -> !trial.timeline().isEmpty())
-                .map(trial -> of(trial, endNanos))
+    /**
+     * Returns the faults of every trial with a recorded timeline, in order.
+     *
+     * @param simulated decides which faults belong together, because live ones come late by different amounts
+     */
+    static List<List<AfterFault>> of(VariantRecord variant, VariantRecord simulated, long endNanos) {
+        return recorded(variant)
+                .map(trial -> of(trial, twin(trial, simulated), endNanos))
                 .toList();
     }
 
-    private static List<AfterFault> of(TrialRecord trial, long endNanos) {
-        List<FaultBand> first = new ArrayList<>();
-        trial.faults().stream()
+    private static Stream<TrialRecord> recorded(VariantRecord variant) {
+        return variant.trials().stream().filter(trial -> !trial.timeline().isEmpty());
+    }
+
+    /** Returns the simulated trial with the same seed, or else the first. */
+    private static TrialRecord twin(TrialRecord trial, VariantRecord simulated) {
+        return recorded(simulated)
+                .filter(each -> each.seed() == trial.seed())
+                .findFirst()
+                .or(() -> recorded(simulated).findFirst())
+                .orElse(trial);
+    }
+
+    private static List<FaultBand> bands(TrialRecord trial) {
+        return trial.faults().stream()
                 .filter(band -> !band.isOfOperator())
                 // Faults of servers cost no leader, and only live would they count apart from those of nodes.
                 .filter(band -> band.disruption().target() != Disruption.Target.SERVERS)
                 .sorted(Comparator.comparingLong(FaultBand::fromNanos))
-                .forEach(band -> {
-                    if (first.isEmpty() || band.fromNanos() - first.getLast().fromNanos() > TOGETHER_NANOS) {
-                        first.add(band);
-                    }
-                });
+                .toList();
+    }
+
+    /** Returns the first band of each fault, by the times of the twin as long as it has the same kinds of bands. */
+    private static List<FaultBand> beginnings(List<FaultBand> own, List<FaultBand> twin) {
+        List<FaultBand> first = new ArrayList<>();
+        List<FaultBand> times = twin;
+        int last = 0;
+        for (int i = 0; i < own.size(); i++) {
+            if (i >= twin.size() || !what(own.get(i)).equals(what(twin.get(i)))) {
+                times = own;
+            }
+            if (i == 0 || times.get(i).fromNanos() - times.get(last).fromNanos() > TOGETHER_NANOS) {
+                first.add(own.get(i));
+                last = i;
+            }
+        }
+        return first;
+    }
+
+    private static String what(FaultBand band) {
+        return band.kind().split(" ", 2)[0];
+    }
+
+    private static List<AfterFault> of(TrialRecord trial, TrialRecord twin, long endNanos) {
+        List<FaultBand> first = beginnings(bands(trial), bands(twin));
         List<Gap> gaps = gaps(trial, endNanos);
         List<AfterFault> faults = new ArrayList<>();
         for (int i = 0; i < first.size(); i++) {
@@ -55,7 +92,7 @@ final class FaultTimes {
                     .filter(gap -> gap.fromNanos() >= from && gap.fromNanos() < until)
                     .toList();
             faults.add(new AfterFault(
-                    first.get(i).kind().split(" ", 2)[0],
+                    what(first.get(i)),
                     own.stream().mapToLong(Gap::nanos).sum(),
                     own.stream().allMatch(gap -> gap.untilNanos() < endNanos)));
         }

@@ -597,6 +597,34 @@ class CalibrateTruthTest {
                 .containsExactly(1e9);
     }
 
+    @Test
+    @Tag("simulation")
+    void aFaultIsComparedWithItselfHoweverLateItCame() throws Exception {
+        String text = HEAD.replace("trials: 2", "trials: 4")
+                + GROUP.formatted(
+                        "raft",
+                        "{ at: 1s, for: 500ms, slowDisk: n2, factor: 2 }, { at: %s, for: 100ms, network: { slower: 2 } },"
+                                + " { at: 3s, crash: leader }");
+        String truth = GROUP_TRUTH.formatted("1ms");
+        for (List<String> times : List.of(List.of("1s", "1150ms"), List.of("1150ms", "1050ms"))) {
+            LiveFiles live = PretendedLiveRun.write(
+                    file("scenario", text.replace("%s", times.getLast())),
+                    file("truth", truth),
+                    folder.resolve("live" + ++runs),
+                    0);
+
+            compare(live, file("other", text.replace("%s", times.getFirst())), truth);
+
+            assertThat(live.comparison().orElseThrow().variants().getFirst().faults())
+                    .singleElement()
+                    .satisfies(crash -> {
+                        assertThat(crash.name()).endsWith("crash");
+                        assertThat(crash.measured().value())
+                                .isCloseTo(crash.simulated().value(), withinPercentage(50));
+                    });
+        }
+    }
+
     private List<String> causes(String text, String truth, String model) throws Exception {
         Path scenario = file("scenario", HEAD + text);
         LiveFiles live = PretendedLiveRun.write(scenario, file("truth", truth), folder.resolve("live" + ++runs), 0);
