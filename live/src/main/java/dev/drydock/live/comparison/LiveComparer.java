@@ -195,10 +195,15 @@ public final class LiveComparer {
         if (chosen.isPresent()) {
             return ranking(chosen.get()).stream().toList();
         }
-        // In most scenarios no variant loses requests, which is not worth a sentence.
-        Optional<Ranking> byLosses =
-                ranking(Measures.LOST).filter(ranking -> !ranking.pairs().isEmpty());
-        return Stream.concat(byLosses.stream(), RANKING.stream().flatMap(measure -> ranking(measure).stream()))
+        Stream<String> ofFurtherServices = input.measured().setup().services().keySet().stream()
+                .flatMap(service -> Stream.concat(Stream.of(Measures.LOST), RANKING.stream())
+                        .map(measure -> service + "." + measure));
+        // In most scenarios no variant loses requests or changes every service, which is not worth a sentence.
+        return Stream.of(Stream.of(Measures.LOST), RANKING.stream(), ofFurtherServices)
+                .flatMap(measures -> measures)
+                .flatMap(measure -> ranking(measure).stream())
+                .filter(ranking ->
+                        RANKING.contains(ranking.measure()) || !ranking.pairs().isEmpty())
                 .toList();
     }
 

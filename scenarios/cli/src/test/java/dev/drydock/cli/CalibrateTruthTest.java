@@ -625,6 +625,22 @@ class CalibrateTruthTest {
         }
     }
 
+    @Test
+    @Tag("simulation")
+    void variantsAreRankedByEveryService() throws Exception {
+        String api = SERVICE.formatted("{ poisson: 50/s }", "{ exponential: 10ms }", "speed: 1", "random");
+        String text = HEAD.replace("trials: 2", "trials: 4") + api + api.replace("services:\n  api", "  web")
+                + "sweep: { services.web.servers.speed: { a: %s, b: %s } }";
+        LiveFiles live = PretendedLiveRun.write(
+                file("scenario", text.formatted(1, 1.05)), file("truth", "{}"), folder.resolve("live"), 0);
+
+        assertThat(compare(live, folder.resolve("scenario.yaml"), "{}").out())
+                .containsIgnoringWhitespaces("The ranking is confirmed");
+        Done reversed = compare(live, file("other", text.formatted(1.05, 1)), "{}");
+        assertThat(reversed.out()).containsIgnoringWhitespaces("It ranks the variants differently");
+        assertThat(reversed.status()).isEqualTo(1);
+    }
+
     private List<String> causes(String text, String truth, String model) throws Exception {
         Path scenario = file("scenario", HEAD + text);
         LiveFiles live = PretendedLiveRun.write(scenario, file("truth", truth), folder.resolve("live" + ++runs), 0);
