@@ -288,6 +288,9 @@ public final class Calibration {
         }
         List<Sampled> work = sampled.stream()
                 .filter(each -> each.kind() == Kind.WORK && !each.quantiles().isEmpty())
+                .filter(each -> each.subject().matches(Pattern.quote(service.name()) + "-s\\d+"))
+                .toList();
+        List<Sampled> paired = work.stream()
                 .filter(each -> service.simulated().containsKey(each.subject()))
                 .toList();
         long all = work.stream().mapToLong(Sampled::count).sum();
@@ -298,9 +301,11 @@ public final class Calibration {
                                 .toList(),
                         Kind.WORK)
                 .filter(times -> times.count() >= Math.max(FEWEST, REPRESENTATIVE * (double) all));
-        double[] ratios = WorkRatios.of(work, service);
+        double[] ratios = WorkRatios.of(paired, service);
         long count = steady.map(PooledDurations::count)
-                .orElse(all * Math.min(ratios.length, PooledDurations.VALUES) / PooledDurations.VALUES);
+                .orElse(paired.stream().mapToLong(Sampled::count).sum()
+                        * Math.min(ratios.length, PooledDurations.VALUES)
+                        / PooledDurations.VALUES);
         fit(
                 path,
                 count,

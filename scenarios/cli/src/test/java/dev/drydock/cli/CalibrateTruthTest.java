@@ -641,6 +641,20 @@ class CalibrateTruthTest {
         assertThat(reversed.status()).isEqualTo(1);
     }
 
+    @Test
+    @Tag("simulation")
+    void serversThatWorkedOnlyLiveAreFittedOrNamed() throws Exception {
+        for (String servers : List.of("speed: 1", "drift: [{ at: 4s, speed: 0.9 }]")) {
+            String text = SERVICE.formatted("{ constant: 5/s }", "10ms", servers, "random");
+
+            check(text.replace("count: 2", "count: 30"), "{}", 1);
+
+            assertThat(folder.resolve("model" + runs + ".yaml"))
+                    .content()
+                    .contains(servers.startsWith("speed") ? "# 40 service times" : "work leaves out");
+        }
+    }
+
     private List<String> causes(String text, String truth, String model) throws Exception {
         Path scenario = file("scenario", HEAD + text);
         LiveFiles live = PretendedLiveRun.write(scenario, file("truth", truth), folder.resolve("live" + ++runs), 0);
