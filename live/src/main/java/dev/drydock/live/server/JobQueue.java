@@ -270,7 +270,7 @@ final class JobQueue {
         }
     }
 
-    /** Returns the time that cores have spent on jobs which they still have although nobody waits, each part of it once. */
+    /** Returns the core time of running jobs that their callers have given up, without what was returned before. */
     long takeWasted() {
         long now = world.now();
         long nanos = 0;

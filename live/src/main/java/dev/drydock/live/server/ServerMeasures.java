@@ -70,7 +70,7 @@ final class ServerMeasures {
         turnedAway++;
     }
 
-    /** Adds core time that was spent on an answer that nobody gets. */
+    /** Adds core time that was spent on an unused answer. */
     void wasted(long nanos) {
         wastedNanos += nanos;
     }

@@ -139,7 +139,7 @@ public final class LiveTrials implements TrialRunner {
 
     private static Expectation unbroken(Expectation each) {
         return each.grounds() != null && each.status() == Verdict.Status.BROKEN
-                ? new Expectation(each.text(), Verdict.Status.UNDECIDED, each.detail() + "; the trial was stopped")
+                ? Expectation.of(Verdict.notChecked(each.text(), each.detail() + "; the trial was stopped"))
                 : each;
     }
 
