@@ -44,7 +44,12 @@ class CountsCheckTest {
         return new CountsCheck(accepted, 25, accepting)
                 .check(
                         STEP,
-                        benchmark -> forks.isEmpty() && accepting ? lastFork : (lastFork = forks.removeFirst()),
+                        benchmark -> {
+                            if (!forks.isEmpty() || !accepting) {
+                                lastFork = forks.removeFirst();
+                            }
+                            return lastFork;
+                        },
                         benchmark -> longForks.isEmpty() ? List.of() : longForks.removeFirst());
     }
 
