@@ -24,6 +24,7 @@ import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.scenario.text.Setting;
 import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.random.RandomStream;
+import dev.drydock.sim.service.spec.MaxconnSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.trial.Trials;
 import java.nio.file.Path;
@@ -171,11 +172,18 @@ final class PretendedLiveRun implements ServiceWitness {
         servers.put(List.of(service, attempt), chosen);
     }
 
-    /** Without calls, the work can be timed apart from {@link #worked}, which the calibration uses. */
+    /**
+     * Returns true if the work can be timed apart from {@link #worked}, which the calibration uses. Calls would count as work, and
+     * a request that waits for a slot has no server when it is sent.
+     */
+    private static boolean isTimedApart(ServiceSpec spec) {
+        return spec.targets().isEmpty() && spec.balancer().slots().equals(MaxconnSpec.NONE);
+    }
+
     @Override
     public void served(long now, int service, int attempt, Ended how, long arrived, long waited) {
         ServiceSpec spec = truth.services().get(service);
-        if (how == Ended.OK && spec.targets().isEmpty()) {
+        if (how == Ended.OK && isTimedApart(spec)) {
             add(
                     now,
                     Kind.WORK,
@@ -187,7 +195,7 @@ final class PretendedLiveRun implements ServiceWitness {
     @Override
     public void worked(long now, int service, int server, long nanos, long size, boolean check) {
         ServiceSpec spec = truth.services().get(service);
-        if (check ? old : !spec.targets().isEmpty()) {
+        if (check ? old : !isTimedApart(spec)) {
             add(now, Kind.WORK, spec.name() + "-s" + (server + 1), Math.max(20_000, nanos));
         }
     }
