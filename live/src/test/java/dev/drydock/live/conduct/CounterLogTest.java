@@ -11,6 +11,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class CounterLogTest {
+    /** Java 21 can deadlock otherwise; later versions would not show it. */
+    @Test
+    void readingsWaitForTheirTurnOnPlatformThreads() throws Exception {
+        try (ControlPorts ports = new ControlPorts()) {
+            assertThat(ports.processes.beside(() -> {}).isVirtual()).isFalse();
+        }
+    }
+
     /** A counter that falls would be taken for a restart, and all that came before would count twice. */
     @Test
     void readingsThatOverlapAreKeptInTheOrderInWhichTheyWereTaken() throws Exception {
