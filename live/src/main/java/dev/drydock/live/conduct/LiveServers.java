@@ -34,9 +34,6 @@ final class LiveServers implements ServerMeans {
     /** Conditions of the servers that faults have changed. */
     private final SortedMap<Integer, Condition> conditions = new TreeMap<>();
 
-    /** Crashed servers whose processes are paused instead of killed. */
-    private final Set<String> frozen = ConcurrentHashMap.newKeySet();
-
     /** By server: the effects of its current faults that have reached it. */
     private final Map<String, Set<ServerState>> reached = new ConcurrentHashMap<>();
 
@@ -116,9 +113,6 @@ final class LiveServers implements ServerMeans {
             crash(member, previous, condition);
             return;
         }
-        if (frozen.remove(server)) {
-            processes.kill(server, "");
-        }
         processes.startStopped(member.host().stream().toList());
         // Before a pause the server stops the clocks of its requests, because the machine's clock keeps running.
         processes.commands().set(server, "/control/server", condition);
@@ -161,14 +155,16 @@ final class LiveServers implements ServerMeans {
 
     /**
      * Connections to a crashed server must be refused, and must hang if the crash is silent. A kill does only one of the two,
-     * which depends on the fleet; for the other, the server closes its port or is frozen. A server with a registry is always
-     * killed, because that is what the registry must see.
+     * which depends on the fleet; for the other, the server acts the crash. So does one that calls services, because a kill
+     * would cancel those calls. A server with a registry is always killed, because that is what the registry must see.
      */
     private void crash(Member member, Condition previous, Condition condition) {
         String server = member.name();
         List<String> agent = member.host().stream().toList();
-        boolean isKilled = ((ServerPart) member.part()).registry().isPresent()
-                || condition.silent() == processes.container(server).takesAddressAlong();
+        ServerPart part = (ServerPart) member.part();
+        boolean isKilled = part.registry().isPresent()
+                || (!part.calls().toServices()
+                        && condition.silent() == processes.container(server).takesAddressAlong());
         if (!isKilled && !previous.down()) {
             log.log(What.DOWN, server, "");
         }
@@ -187,9 +183,6 @@ final class LiveServers implements ServerMeans {
         } else if (isKilled) {
             processes.startStopped(agent);
             processes.kill(server, "");
-        } else if (condition.silent()) {
-            frozen.add(server);
-            processes.pause(server);
         } else {
             processes.commands().set(server, "/control/server", condition);
             processes.unpause(server);

@@ -30,6 +30,11 @@ public record CallsPlan(
         calls = List.copyOf(calls);
     }
 
+    /** Returns true if any call goes to a service. */
+    public boolean toServices() {
+        return calls.stream().anyMatch(call -> call.target() instanceof ToService);
+    }
+
     /**
      * One call.
      *

@@ -287,7 +287,7 @@ final class JobQueue {
         return condition;
     }
 
-    /** Forgets what the server has learned, after a crash that only closed its port. */
+    /** Forgets what the server has learned, after a crash that it only acted. */
     void restart(Admission admission) {
         intake = intake(admission);
         meter.restart(busyArea(), world.now());

@@ -88,12 +88,7 @@ final class ServerControl {
     private static Condition condition(JsonNode body) {
         ObjectNode whole = Plans.json().valueToTree(Condition.WELL);
         body.properties().forEach(each -> whole.set(each.getKey(), each.getValue()));
-        Condition condition = Plans.json().treeToValue(whole, Condition.class);
-        if (condition.down() && condition.silent()) {
-            throw new IllegalArgumentException(
-                    "a server cannot fall silent by itself; kill or pause its process instead");
-        }
-        return condition;
+        return Plans.json().treeToValue(whole, Condition.class);
     }
 
     private static void show(ProcessContext context, Loop loop, ServerProcess server) {

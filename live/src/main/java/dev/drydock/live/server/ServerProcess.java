@@ -26,9 +26,12 @@ import dev.drydock.protocol.balance.Ended;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A server as a process. Answers {@code POST /work} after the amount of work in its headers, {@code GET /healthz}
@@ -56,12 +59,14 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
     /** The unanswered jobs that can be replaced, by their identifiers. */
     private final Map<Long, Job> hedged = new HashMap<>();
 
+    /** The jobs whose clients wait for an answer. */
+    private final Set<Job> open = new LinkedHashSet<>();
+
     private Optional<Registrant> registrant = Optional.empty();
-    private int open;
     private boolean held = true;
     private volatile boolean begun;
 
-    /** Null while it is held or down. */
+    /** Null while it is held, or refuses connections after a crash. */
     private volatile HttpPort port;
 
     private ServerProcess(Loop loop, ProcessContext context, ServerPart part) {
@@ -116,19 +121,21 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
     synchronized void release() throws IOException {
         if (held) {
             held = false;
-            if (!loop.call(() -> queue.condition().down())) {
-                listen();
-                loop.execute(notices::start);
-            }
+            listen(loop.call(queue::condition));
+            loop.execute(notices::start);
         }
     }
 
-    private void listen() throws IOException {
-        if (begun) {
+    /** Opens the port after a start or during a crash, if this condition lets connections in. */
+    private void listen(Condition condition) throws IOException {
+        boolean restarts = begun && !condition.down();
+        if (restarts) {
             loop.execute(pacer::restart);
         }
-        port = HttpPort.open(loop, part.address(), part.limits(), this::handle, this::refused);
-        if (begun) {
+        if (port == null && (!condition.down() || condition.silent())) {
+            port = HttpPort.open(loop, part.address(), part.limits(), this::handle, this::refused);
+        }
+        if (restarts) {
             events.emit(What.STARTED, "");
         }
     }
@@ -148,6 +155,9 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
     }
 
     private void handle(Exchange exchange) throws HttpException {
+        if (queue.condition().down()) {
+            return;
+        }
         switch (exchange.path()) {
             case "/work" -> work(exchange, DRAWN);
             case "/healthz" -> {
@@ -181,25 +191,29 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
         if (callees.isPresent() && !job.check) {
             job.calls = calls(job, callees.get());
         }
-        if (open >= part.limits().requests()) {
+        if (open.size() >= part.limits().requests()) {
             throw new HttpException(
                     503, "this server has reached its limit of " + part.limits().requests() + " requests");
         }
-        open++;
+        open.add(job);
         if (job.hedgeId != 0) {
             hedged.put(job.hedgeId, job);
         }
         exchange.onDisconnect(() -> {
-            open--;
-            hedged.remove(job.hedgeId);
-            queue.withdraw(job);
-            measures.withdrawn();
-            // After a crash, the client still needed the answer.
-            if (!queue.condition().down()) {
+            if (open.contains(job)) {
+                drop(job);
                 wasted(job);
             }
         });
         queue.arrive(job);
+    }
+
+    /** Forgets a job without answering it. */
+    private void drop(Job job) {
+        open.remove(job);
+        hedged.remove(job.hedgeId);
+        queue.withdraw(job);
+        measures.withdrawn();
     }
 
     private static long hedgeId(Exchange exchange) throws HttpException {
@@ -223,13 +237,7 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
                 part.calls().drawsAttempts() ? (int) headers.number(WorkHeaders.ATTEMPT, 0, 0, Integer.MAX_VALUE) : 0,
                 HashKeys.of(headers.value(WorkHeaders.KEY), draws),
                 job.priority);
-        return new JobCalls(part.calls(), (call, number, then) -> {
-            if (queue.condition().down()) {
-                then.accept(Ended.FAILED);
-            } else {
-                others.send(demand, call, number, then);
-            }
-        });
+        return new JobCalls(part.calls(), (call, number, then) -> others.send(demand, call, number, then));
     }
 
     /** Counts the time of a request on a core as wasted, once. */
@@ -278,7 +286,7 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
 
     @Override
     public void left(Job job, Ended ended) {
-        open--;
+        open.remove(job);
         hedged.remove(job.hedgeId);
         measures.left(job, ended);
         HeaderText headers = HeaderText.json();
@@ -298,26 +306,44 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
         notices.idle();
     }
 
-    /** Changes the condition of the server, which has no port while it is down. For any thread except the loop's. */
+    /**
+     * Changes the condition of the server. While it is down it has no port, or in a silent crash one that never answers. For any
+     * thread except the loop's.
+     */
     synchronized void change(Condition next) {
-        boolean wasDown = loop.call(() -> {
-            boolean down = queue.condition().down();
+        boolean hasCrash = loop.call(() -> {
+            boolean wasDown = queue.condition().down();
             condition(next);
-            if (next.down() && !down) {
-                closePort();
-                callees.ifPresent(Callees::crash);
-            } else if (down && !next.down()) {
+            if (next.down() && !wasDown) {
+                crash();
+            } else if (wasDown && !next.down()) {
                 queue.restart(admission());
             }
-            return down;
+            if (next.down() && !next.silent()) {
+                closePort();
+            }
+            return wasDown || next.down();
         });
-        if (wasDown && !next.down() && !held) {
+        if (hasCrash && !held) {
             try {
-                listen();
+                listen(next);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
         }
+    }
+
+    /** Loses all jobs, the waiting ones first so that none of them starts. Calls to services that were sent go on. */
+    private void crash() {
+        for (Job job : open.stream()
+                .sorted(Comparator.comparing(each -> each.state != Job.State.WAITING))
+                .toList()) {
+            if (job.calls != null) {
+                job.calls.abandon();
+            }
+            drop(job);
+        }
+        callees.ifPresent(Callees::crash);
     }
 
     /** Also changes its registration. */

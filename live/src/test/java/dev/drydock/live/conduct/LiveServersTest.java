@@ -14,7 +14,6 @@ import dev.drydock.live.plan.BalancerPart.ServerPlace;
 import dev.drydock.live.plan.Delays;
 import dev.drydock.live.service.TestServers;
 import dev.drydock.record.Disruption;
-import dev.drydock.sim.fault.NodeMeans;
 import dev.drydock.sim.fault.RecurringFaults;
 import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.random.RandomStream;
@@ -281,12 +280,12 @@ class LiveServersTest {
     }
 
     @Test
-    @Tag("simulation")
-    void aLocalProcessIsFrozenForASilentCrashAndReplacedAfterwards() {
+    void aLocalProcessActsASilentCrash() {
         setTroubles(new Trouble.Crash(true));
-        assertThat(ports.processes.state("api-s1")).isEqualTo(NodeMeans.State.PAUSED);
+        assertThat(ports.lastBody("api-s1", "/control/server").get("silent").asBoolean())
+                .isTrue();
         setTroubles();
-        assertThat(ports.processes.lives("api-s1")).isEqualTo(2);
+        assertThat(ports.processes.lives("api-s1")).isEqualTo(1);
         assertThat(ports.processes.isRunning("api-s1")).isTrue();
     }
 }

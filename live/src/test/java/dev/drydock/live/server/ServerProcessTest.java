@@ -300,6 +300,22 @@ class ServerProcessTest {
     }
 
     @Test
+    void whatASilentCrashLosesIsNeverAnswered() throws Exception {
+        TestProcess server = harbour.start(with(1, 1, Optional.empty(), Manner.SLEEP));
+        List<CompletableFuture<HttpResponse<String>>> lost = new ArrayList<>();
+        for (long work : List.of(VERY_LONG, MILLI)) {
+            lost.add(harbour.work(server.at(), work));
+            harbour.awaitCounter(server, "requests", lost.size());
+        }
+        setTroubles(server, new Trouble.Crash(true));
+        setTroubles(server);
+
+        assertThat(harbour.work(server.at(), 20 * MILLI).get().statusCode()).isEqualTo(200);
+        assertThat(lost).noneMatch(CompletableFuture::isDone);
+        assertThat(harbour.counter(server, "wasted.nanos")).isZero();
+    }
+
+    @Test
     void beginsToCountWhenTheRunBegins() throws Exception {
         TestProcess server = harbour.start(with(1, 1, Optional.empty(), Manner.SLEEP));
         harbour.work(server.at(), MILLI).get();
@@ -326,9 +342,6 @@ class ServerProcessTest {
                     .isEqualTo(401);
         }
         assertThat(harbour.work(server.at(), MILLI).get().statusCode()).isEqualTo(200);
-        assertThat(harbour.controlled(server, "/control/server", condition(new Trouble.Crash(true)), TestServers.TOKEN)
-                        .body())
-                .contains("cannot fall silent");
         // The controller stops the clocks of the requests before it freezes the process.
         assertThat(harbour.controlled(server, "/control/server", condition(new Trouble.Pause()), TestServers.TOKEN)
                         .statusCode())
