@@ -38,6 +38,7 @@ public final class LiveOutcome {
     private final GroupCosts costs;
     private final Replay replay;
     private final List<ServiceOutcome> services = new ArrayList<>();
+    private final Map<String, ServerHistory> histories = new TreeMap<>();
     private final TrialOutcome trial;
 
     private LiveOutcome(TrialData data) {
@@ -47,6 +48,7 @@ public final class LiveOutcome {
         this.counts = CounterTotals.of(data);
         this.costs = new GroupCosts(counts, data.nodes());
         this.replay = new Replay(data, costs);
+        data.services().forEach(served -> histories.put(served.service(), new ServerHistory(served, data)));
         this.trial = outcome();
     }
 
@@ -104,6 +106,7 @@ public final class LiveOutcome {
                     counts,
                     data,
                     DisplayNames.prefix(data, i),
+                    histories,
                     replay.isInTrouble(window.endNanos())));
         }
         events.stream().filter(event -> event.time() > window.endNanos()).forEach(replay::replay);
@@ -151,7 +154,7 @@ public final class LiveOutcome {
                     served,
                     causes::get,
                     operation -> replay.attempts.orElseThrow().times(operation));
-            causes.put(served.service(), new RequestCauses(served, data, calls));
+            causes.put(served.service(), new RequestCauses(served, histories.get(served.service()), calls));
         }
         return causes;
     }

@@ -33,10 +33,10 @@ final class RequestCauses {
 
     private final ServerHistory history;
 
-    RequestCauses(Served served, TrialData data, CallCauses calls) {
+    RequestCauses(Served served, ServerHistory history, CallCauses calls) {
         this.calls = calls;
         this.served = served;
-        this.history = new ServerHistory(served, data);
+        this.history = history;
     }
 
     /** Adds the causes and the times of the requests that are measured. */

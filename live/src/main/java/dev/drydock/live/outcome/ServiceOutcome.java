@@ -51,36 +51,45 @@ final class ServiceOutcome {
 
     /**
      * @param prefix of the names of measures: empty, or the service's name and a dot
+     * @param histories of all services, by name
      * @param groupInTrouble true if the group could not answer when the load ended
      */
-    ServiceOutcome(Served served, CounterTotals counts, TrialData data, String prefix, boolean groupInTrouble) {
+    ServiceOutcome(
+            Served served,
+            CounterTotals counts,
+            TrialData data,
+            String prefix,
+            Map<String, ServerHistory> histories,
+            boolean groupInTrouble) {
         this.served = served;
         this.counts = counts;
         this.window = data.window();
         this.prefix = prefix;
         this.hasServerTimes = !wasPaused(served, data.actions());
-        this.history = new ServerHistory(served, data);
+        this.history = histories.get(served.service());
         this.stats = new ServiceStats(window);
         this.calls = new CallStats(window);
         if (served.calls().toGroup()) {
             stats.watchOutages();
         }
         stats.watchServers(this::atServers);
-        stats.markStateAtEnd((groupInTrouble && served.calls().toGroup()) || endsFaulty(served, data), false);
+        stats.markStateAtEnd(
+                (groupInTrouble && served.calls().toGroup()) || endsFaulty(served, data, histories), false);
         steps().forEach(this::replay);
         calls.wasted(Math.round(growth(process -> isServer(process) || isBalancer(process), CounterReading.WASTED)));
     }
 
     /** Returns true if a server of a service, or of one that it called, did not answer or was slowed when the load ended. */
-    private static boolean endsFaulty(Served served, TrialData data) {
+    private static boolean endsFaulty(Served served, TrialData data, Map<String, ServerHistory> histories) {
         long end = data.window().endNanos();
         Set<String> callees = served.calls().made().stream()
                 .flatMap(call -> call instanceof MadeCall.ToService sent ? Stream.of(sent.callee()) : Stream.empty())
                 .collect(Collectors.toSet());
-        return new ServerHistory(served, data)
+        return histories
+                        .get(served.service())
                         .any(state -> !state.isInService() || state == ServerState.SLOWED, end, end)
                 || data.services().stream()
-                        .anyMatch(other -> callees.contains(other.service()) && endsFaulty(other, data));
+                        .anyMatch(other -> callees.contains(other.service()) && endsFaulty(other, data, histories));
     }
 
     /** Returns the number of requests at the servers that answer, whether or not their callers still wait. */
