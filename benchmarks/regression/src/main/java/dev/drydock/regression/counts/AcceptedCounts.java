@@ -10,6 +10,7 @@ import dev.drydock.regression.counts.CountFinding.Gone;
 import dev.drydock.regression.counts.CountFinding.New;
 import dev.drydock.regression.counts.CountFinding.NotChecked;
 import dev.drydock.regression.counts.CountFinding.Same;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.zip.GZIPOutputStream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -95,20 +97,30 @@ public record AcceptedCounts(int jdk, List<Counted> all) {
                                 : OptionalDouble.empty()));
     }
 
-    /** Writes the file atomically. A link stays, and its target is replaced. */
+    /** Writes the file atomically. A link stays, and its target is replaced. A compressed file stays compressed. */
     public void write(Path file) {
         StringBuilder text = new StringBuilder("{\"jdk\": " + jdk + ", \"counts\": [\n");
         for (int i = 0; i < all.size(); i++) {
             text.append(line(all.get(i))).append(i < all.size() - 1 ? ",\n" : "\n");
         }
         text.append("]}\n");
+        byte[] plain = text.toString().getBytes(StandardCharsets.UTF_8);
         try {
             Path target = Files.isSymbolicLink(file) ? file.toRealPath() : file;
-            PendingFile.write(target, out -> out.write(text.toString().getBytes(StandardCharsets.UTF_8)));
+            byte[] content = Files.isRegularFile(target) && Gzip.isCompressed(target) ? compressed(plain) : plain;
+            PendingFile.write(target, out -> out.write(content));
         } catch (IOException e) {
             throw new InputException(
                     file + " must be a file or a link to one, but it leads nowhere; remove the link", e);
         }
+    }
+
+    private static byte[] compressed(byte[] plain) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (GZIPOutputStream out = new GZIPOutputStream(bytes)) {
+            out.write(plain);
+        }
+        return bytes.toByteArray();
     }
 
     private static String line(Counted counted) {

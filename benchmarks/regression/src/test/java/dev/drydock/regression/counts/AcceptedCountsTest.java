@@ -4,15 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.files.Gzip;
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.history.ResultFile;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +48,20 @@ class AcceptedCountsTest {
         assertThatThrownBy(() -> ResultFile.of(file)).hasMessageContaining("is not a results file");
         assertThat(AcceptedCounts.read(file)).isEqualTo(counts);
         assertThat(counts.all().getLast().isScenario()).isTrue();
+    }
+
+    @Test
+    void aCompressedFileStaysCompressed() throws IOException {
+        Path file = folder.resolve("counts.json.gz");
+        try (GZIPOutputStream out = new GZIPOutputStream(Files.newOutputStream(file))) {
+            out.write("{\"jdk\": 25, \"counts\": []}".getBytes(StandardCharsets.UTF_8));
+        }
+        AcceptedCounts counts = new AcceptedCounts(25, List.of(counted("org.example.A.a", "", Map.of(), 1)));
+
+        counts.write(file);
+
+        assertThat(Gzip.isCompressed(file)).isTrue();
+        assertThat(AcceptedCounts.read(file)).isEqualTo(counts);
     }
 
     @ParameterizedTest
