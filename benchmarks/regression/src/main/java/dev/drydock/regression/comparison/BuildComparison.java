@@ -96,7 +96,9 @@ public final class BuildComparison {
         this.race = race;
         // The saved results may be those of this shard alone, so they have no say in what belongs to it.
         List<Benchmark> own = shard.of(race.benchmarks());
-        this.benchmarks = own.stream().filter(before::containsKey).toList();
+        List<Benchmark> comparable = own.stream().filter(before::containsKey).toList();
+        // A new benchmark can move all that were saved to other shards, which may not have these results.
+        this.benchmarks = comparable.isEmpty() && !own.isEmpty() ? common : comparable;
         this.anyInCommon = !common.isEmpty();
         this.unmatched = own.stream().filter(each -> !before.containsKey(each)).toList();
         this.measuring = (benchmark, number, progress, clock) ->

@@ -146,6 +146,26 @@ class GeneratedCountsTest {
         assertThat(shards.contains(Exit.FAILED)).isEqualTo(status == Exit.FAILED);
     }
 
+    /** A benchmark that is added before the others moves each of them to the next shard. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shardsWithTheirOwnResults(int seed) {
+        List<Code> old = suite(seed);
+        List<Code> now = changed(old);
+        List<Code> grown = new ArrayList<>(now);
+        grown.addFirst(new Code("A.added", 0, 1, false));
+        int count = Math.min(old.size(), 2);
+        List<Integer> statuses = new ArrayList<>();
+        for (int shard = 0; shard < count; shard++) {
+            int number = shard;
+            List<Code> own = old.stream()
+                    .filter(code -> old.indexOf(code) % count == number)
+                    .toList();
+            statuses.add(against(save(own, own), grown, JDK, new Shard(shard + 1, count), false));
+        }
+        assertThat(statuses.stream().max(Integer::compare)).contains(expected(old, now, JDK));
+    }
+
     private List<Code> suite(int seed) {
         random = new Random(seed);
         return IntStream.rangeClosed(0, random.nextInt(3))
