@@ -5,6 +5,7 @@ import dev.drydock.regression.ComparedBenchmark.Count;
 import dev.drydock.regression.ProcessTurn;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The bytes that an operation allocates in two builds. They have changed if the {@link ForkBytes} of the builds are clearly
@@ -64,9 +65,18 @@ final class ComparedBytes {
                 .isPresent();
     }
 
+    /** Returns true if further forks may show that those so far were unusual. A few that all agree suffice for no change. */
+    boolean isUnsettled() {
+        return count().isPresent()
+                && Stream.of(before, after)
+                        .skip(saved ? 1 : 0)
+                        .anyMatch(build -> build.maySettle() && (!build.allAgree() || lowestChanged()));
+    }
+
     /** Returns true if the new build seems to allocate more, but further rounds are needed to rule out chance. */
     boolean isUnclear() {
-        return (totals.seemHigher() || seemsLucky())
+        boolean byTotals = !saved || count().filter(Count::mean).isPresent();
+        return ((byTotals && totals.seemHigher()) || seemsLucky())
                 && changed().filter(bytes -> bytes.after() >= bytes.before()).isEmpty();
     }
 
@@ -103,31 +113,26 @@ final class ComparedBytes {
 
     /** A lowest turn shows nothing if it is below a mean or differs between forks, so the means must decide. */
     private boolean needsSavedMean() {
-        return savedMean
-                && (after.varies()
-                        || (lowestChanged()
-                                && after.usual().low() < before.usual().low()));
+        return savedMean && (after.varies() || (lowestChanged() && after.low() < before.low()));
     }
 
     private boolean lowestChanged() {
-        return isAbove(after, after.usual().low(), before)
-                || isAbove(before, before.usual().low(), after);
+        return isAbove(after, before) || isAbove(before, after);
     }
 
-    /** Returns true if only a few low forks of the new build hide a rise. */
+    /** Returns true if only forks that may be unusual hide a rise. */
     private boolean seemsLucky() {
-        return !saved
-                && !before.isEmpty()
-                && !after.isEmpty()
-                && !lowestChanged()
-                && after.middleAgrees(0)
-                && isAbove(after, after.middle().low(), before);
+        if (!isUnsettled() || !before.halfAgree() || !after.halfAgree()) {
+            return false;
+        }
+        double old = before.median(0);
+        return after.isApart(after.median(Double.MAX_VALUE) - old - moreOfJmh(after, before), old);
     }
 
-    /** Returns true if these bytes of one build are clearly above the usual ones of the other. */
-    private boolean isAbove(ForkBytes build, double bytes, ForkBytes other) {
+    /** Returns true if the usual bytes of one build are clearly above those of the other. */
+    private boolean isAbove(ForkBytes build, ForkBytes other) {
         double high = other.usual().high();
-        return other.isApart(bytes - high - moreOfJmh(build, other), high);
+        return other.isApart(build.low() - high - moreOfJmh(build, other), high);
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.drydock.regression.ComparedBenchmark.Count;
 import dev.drydock.regression.Race;
 import dev.drydock.regression.Round;
 import dev.drydock.regression.comparison.BenchmarkOutcome.Compared;
+import dev.drydock.regression.decision.DecisionRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +51,9 @@ final class CountMeasurement implements Measurement {
     public boolean isOpen() {
         return times.counted() == 0
                 || (times.counted() < PROCESSES
-                        && (isSuspect() || counts.bytes().mayVary()));
+                        && (isSuspect() || counts.bytes().mayVary()))
+                || (times.counted() < DecisionRule.DEFAULT_MAX_PAIRS
+                        && (counts.bytes().isUnsettled() || counts.bytes().isUnclear()));
     }
 
     @Override
@@ -71,7 +74,7 @@ final class CountMeasurement implements Measurement {
 
     @Override
     public int roundsLeft() {
-        return PROCESSES - times.counted();
+        return Math.max(1, PROCESSES - times.counted());
     }
 
     @Override
@@ -86,6 +89,9 @@ final class CountMeasurement implements Measurement {
         counts.added().forEach(name -> remarks.add(name + ": not checked, because it was not saved"));
         if (!counts.all().containsKey(AllocatedBytes.NAME)) {
             remarks.add("bytes: not checked, because that needs both builds' counts on the same JDK");
+        }
+        if (counts.bytes().isUnclear()) {
+            remarks.add("bytes: unclear, the new build seems to allocate more, but too few forks confirm that");
         }
         if (isOpen() && isSuspect()) {
             remarks.add("there was no time for further forks to confirm it");

@@ -10,16 +10,25 @@ import java.util.stream.Stream;
 
 /**
  * The bytes that an operation of one build allocates in each fork, or in a saved result. Code that is not fully compiled allocates
- * more, so only the lowest turn of a fork counts.
+ * more, so only the lowest turn of a fork counts. The bytes are settled once a clear majority of forks agrees: higher forks were then
+ * cold, and lower ones lucky.
  */
 final class ForkBytes {
-    /** From this many forks on, the lowest ones are ignored too if they are unusual. */
-    private static final int MANY = 10;
+    /** The forks that agree must outnumber all others by this many. If a fifth are lucky, those get there once in 1,000 times. */
+    static final int LEAD = 5;
+
+    /** Forks that agree may still become the majority if they are one in this many: there are usual, lucky and cold ones. */
+    private static final int KINDS = 3;
 
     private static final Comparator<ProcessTurn> BY_BYTES = Comparator.comparingDouble(ProcessTurn::bytes);
 
     private final double margin;
     private final List<Fork> forks = new ArrayList<>();
+
+    /** The ranks of the lowest and the highest fork in the largest group that agrees. */
+    private int first;
+
+    private int last;
 
     /** @param ofJmh the part of the bytes that may be JMH's own */
     private record Fork(double bytes, double ofJmh) {}
@@ -39,19 +48,63 @@ final class ForkBytes {
     void add(double bytes, double ofJmh) {
         forks.add(new Fork(bytes, ofJmh));
         forks.sort(Comparator.comparingDouble(Fork::bytes));
+        first = 0;
+        last = 0;
+        for (int low = 0; low + last - first + 1 < forks.size(); low++) {
+            for (int high = low + last - first + 1; high < forks.size() && agree(low, high); high++) {
+                first = low;
+                last = high;
+            }
+        }
+    }
+
+    /** A slower fork divides JMH's own bytes among fewer operations. */
+    private boolean agree(int low, int high) {
+        double ofJmh = Math.max(0, forks.get(high).ofJmh() - forks.get(low).ofJmh());
+        return !isApart(bytes(high) - bytes(low) - ofJmh, bytes(low));
+    }
+
+    private int agreeing() {
+        return last - first + 1;
+    }
+
+    private boolean isSettled() {
+        return agreeing() - (forks.size() - agreeing()) >= LEAD;
+    }
+
+    /** Returns true if further forks may settle the bytes. They will not if the forks scatter, instead of forming distinct groups. */
+    boolean maySettle() {
+        return !isSettled()
+                && KINDS * agreeing() >= forks.size()
+                && (first == 0 || !agree(first - 1, first))
+                && (last == forks.size() - 1 || !agree(last, last + 1));
+    }
+
+    boolean halfAgree() {
+        return 2 * agreeing() >= forks.size();
+    }
+
+    /** Returns true if there are several forks, and all agree. */
+    boolean allAgree() {
+        return forks.size() > 1 && agreeing() == forks.size();
     }
 
     boolean isEmpty() {
         return forks.isEmpty();
     }
 
+    /** Returns the lowest bytes, except those of forks that are known to be lucky. */
     double low() {
-        return bytes(0);
+        return lowest().bytes();
     }
 
-    /** Returns the part of the lowest bytes that may be JMH's own. */
+    /** Returns the part of those bytes that may be JMH's own. */
     double ofJmh() {
-        return forks.getFirst().ofJmh();
+        return lowest().ofJmh();
+    }
+
+    private Fork lowest() {
+        return forks.get(isSettled() ? first : 0);
     }
 
     /**
@@ -61,25 +114,31 @@ final class ForkBytes {
      * @param expected chooses between two middle forks
      */
     double withoutLuck(double expected) {
-        double middle = Math.clamp(expected, bytes((forks.size() - 1) / 2), bytes(forks.size() / 2));
-        return isApart(middle - low(), low()) ? middle : low();
+        double middle = median(expected);
+        return !isSettled() && isApart(middle - low(), low()) ? middle : low();
     }
 
-    /** Returns the range of the forks. If the middle ones agree, higher forks were cold and lower ones lucky. */
+    /** @param expected chooses between two middle forks */
+    double median(double expected) {
+        return Math.clamp(expected, bytes((forks.size() - 1) / 2), bytes(forks.size() / 2));
+    }
+
+    /** Returns the range of the forks, without those that are known to be unusual. */
     ValueRange usual() {
-        return middleAgrees(0)
-                ? new ValueRange(forks.size() < MANY ? low() : middle().low(), middle().high())
-                : new ValueRange(low(), bytes(forks.size() - 1));
+        return new ValueRange(low(), isSettled() || middleAgrees(0) ? middle().high() : bytes(forks.size() - 1));
     }
 
-    /** Returns the range without the lowest and the highest fifth. */
-    ValueRange middle() {
+    /** Returns the range without unusual forks, and at least without the lowest and the highest fifth. */
+    private ValueRange middle() {
         int fifth = forks.size() / 5;
-        return new ValueRange(bytes(fifth), bytes(forks.size() - 1 - fifth));
+        int top = forks.size() - 1 - fifth;
+        return isSettled()
+                ? new ValueRange(bytes(Math.max(first, fifth)), bytes(Math.min(last, top)))
+                : new ValueRange(bytes(fifth), bytes(top));
     }
 
     /** Returns true if the middle forks differ by no more than chance and these bytes. */
-    boolean middleAgrees(double allowance) {
+    private boolean middleAgrees(double allowance) {
         ValueRange middle = middle();
         return !isApart(middle.high() - middle.low() - allowance, middle.low());
     }

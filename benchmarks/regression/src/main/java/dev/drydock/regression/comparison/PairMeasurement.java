@@ -81,7 +81,7 @@ final class PairMeasurement implements Measurement {
 
     @Override
     public boolean isOpen() {
-        return isTimeOpen() || (hasUnclearBytes() && measured.size() < rule.most());
+        return isTimeOpen() || ((hasUnclearBytes() || counts.bytes().isUnsettled()) && measured.size() < rule.most());
     }
 
     /** Bytes are not worth further pairs if the benchmark fails anyway. */

@@ -7,6 +7,7 @@ import dev.drydock.stats.TrimmedMean;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -104,13 +105,18 @@ final class TotalBytes {
     /** Returns true if the builds differ by more than chance. */
     boolean differ() {
         if (saved) {
-            // There are too few processes for an interval, so each must show the change.
-            return pairs.stream().allMatch(pair -> isAbove(pair.after - pair.noise, pair.before))
-                    || pairs.stream().allMatch(pair -> isAbove(pair.before, pair.after + pair.noise));
+            // There are too few processes for an interval.
+            return isUsual(pair -> isAbove(pair.after - pair.noise, pair.before))
+                    || isUsual(pair -> isAbove(pair.before, pair.after + pair.noise));
         }
         TrimmedMean apart = of(pair -> pair.after - pair.before);
         double size = Math.abs(apart.value()) - of(Pair::noise).value();
         double less = Math.min(of(Pair::before).value(), of(Pair::after).value());
-        return apart.halfWidth(LEVEL) < size && isAbove(less + size, less);
+        return isAbove(less + size, less) && apart.halfWidth(LEVEL) < size;
+    }
+
+    /** Returns true if all processes show a change, or a clear majority. */
+    private boolean isUsual(Predicate<Pair> change) {
+        return 2 * pairs.stream().filter(change).count() - pairs.size() >= Math.min(pairs.size(), ForkBytes.LEAD);
     }
 }

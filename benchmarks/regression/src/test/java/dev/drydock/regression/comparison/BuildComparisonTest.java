@@ -632,7 +632,7 @@ class BuildComparisonTest {
                 .containsExactly(BuildVerdict.NOT_CHECKED, BuildVerdict.OTHER_WORK);
         assertThat(counts.unmatched()).extracting(Benchmark::name).containsExactly("c");
         assertThat(((Compared) outcomes.getLast()).changed()).isEqualTo(Map.of("events", new Count(6, 7)));
-        assertThat(race.measured).containsExactly("a", "b", "b", "b");
+        assertThat(race.measured).containsExactly("a", "a", "b", "b", "b");
     }
 
     @Test
