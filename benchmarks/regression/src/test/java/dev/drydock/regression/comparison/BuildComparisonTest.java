@@ -483,29 +483,6 @@ class BuildComparisonTest {
         assertThat(compared.result().counts()).containsOnlyKeys("bytes");
     }
 
-    /** Each fork draws one of a few values, as with the collisions of hashes that have a random seed. */
-    @ParameterizedTest
-    @ValueSource(ints = {2, 3, 5})
-    void aCounterThatDiffersBetweenForksIsNoDifferentWork(int values) {
-        Random random = new Random(1);
-        for (int i = 0; i < 200; i++) {
-            double[] nanos = {1, i % 2 == 0 ? 1 : 0.05};
-            race.with("b" + i, () -> {
-                int[] hits = random.ints(2, 0, values).toArray();
-                return IntStream.range(0, 40)
-                        .mapToObj(turn -> new ProcessTurn(
-                                turn % 2, false, 50, nanos[turn % 2], nanos[turn % 2], 8, Map.of("hits", (double)
-                                        hits[turn % 2])))
-                        .toList();
-            });
-        }
-
-        assertThat(run().stream()
-                        .filter(each -> ((Compared) each).hasWorseCounts())
-                        .count())
-                .isLessThan(2);
-    }
-
     @Test
     void whatWasMeasuredBeforeAStopIsKept() {
         race.with("a", SAME).with("b", SAME).with("c", SAME);

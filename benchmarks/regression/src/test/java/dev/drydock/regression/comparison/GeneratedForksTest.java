@@ -1,0 +1,277 @@
+package dev.drydock.regression.comparison;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drydock.regression.AllocatedBytes;
+import dev.drydock.regression.Benchmark;
+import dev.drydock.regression.ComparedBenchmark;
+import dev.drydock.regression.ComparedBenchmark.Count;
+import dev.drydock.regression.ProcessTurn;
+import dev.drydock.regression.comparison.BenchmarkOutcome.Compared;
+import dev.drydock.regression.comparison.DrawnBenchmark.Forks;
+import dev.drydock.regression.comparison.DrawnBenchmark.Quantity;
+import dev.drydock.regression.counts.AcceptedCounts;
+import dev.drydock.regression.counts.CountFinding;
+import dev.drydock.regression.counts.CountsCheck;
+import dev.drydock.regression.decision.DecisionRule;
+import dev.drydock.regression.history.Curve;
+import dev.drydock.regression.history.ResultHistory;
+import dev.drydock.regression.history.ResultJson;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Takes {@link DrawnBenchmark}s through every path that gives a verdict on forks, and counts the wrong answers. The property
+ * {@code rates} prints them, and {@code benchmarks} sets the number of tries.
+ */
+class GeneratedForksTest {
+    private static final int JDK = 21;
+    private static final Benchmark BENCHMARK = new Benchmark("a", "avgt", new TreeMap<>());
+    private static final List<Quantity> COUNTS = List.of(Quantity.BYTES, Quantity.HITS);
+
+    /** The share of wrong answers that a confidence of 99 % allows. */
+    private static final double RARE = 0.01;
+
+    private final Map<String, Rate> rates = new TreeMap<>();
+
+    @TempDir
+    private Path folder;
+
+    private DrawnBenchmark drawn;
+
+    private enum Answer {
+        LESS,
+        SAME,
+        MORE,
+        UNDECIDED;
+
+        static Answer of(double change) {
+            return change == 0 ? SAME : change > 0 ? MORE : LESS;
+        }
+
+        boolean isChange() {
+            return this == LESS || this == MORE;
+        }
+    }
+
+    private static final class Rate {
+        final List<DrawnBenchmark> wrong = new ArrayList<>();
+        int tries;
+
+        @Override
+        public String toString() {
+            return wrong.size() + " of " + tries + ", such as " + wrong.subList(0, Math.min(3, wrong.size()));
+        }
+    }
+
+    @Test
+    void chanceDecidesNoVerdict() throws IOException {
+        judge(Integer.getInteger("benchmarks", 250));
+    }
+
+    @Test
+    @Tag("long")
+    void chanceDecidesNoVerdictInManyTries() throws IOException {
+        judge(5000);
+    }
+
+    private void judge(int benchmarks) throws IOException {
+        for (int seed = 0; seed < benchmarks; seed++) {
+            drawn = DrawnBenchmark.of(seed);
+            Compared change = compare(1, drawn.forks(false, 0), drawn.forks(true, 1));
+            twoBuilds(change);
+            Compared earlier = compare(0, drawn.forks(false, 2), drawn.forks(false, 3));
+            savedCounts(earlier, change);
+            history(earlier, change);
+            acceptedCounts();
+        }
+        if (Boolean.getBoolean("rates")) {
+            rates.forEach((name, rate) -> System.out.println(name + ": " + rate));
+        }
+        assertThat(rates)
+                .allSatisfy((name, rate) -> assertThat((double) rate.wrong.size())
+                        .as(name + ": " + rate)
+                        .isLessThanOrEqualTo(Math.ceil(RARE * rate.tries)));
+    }
+
+    private void count(String name, boolean wrong) {
+        Rate rate = rates.computeIfAbsent(name, any -> new Rate());
+        rate.tries++;
+        if (wrong) {
+            rate.wrong.add(drawn);
+        }
+    }
+
+    /** The rule for every path: no change without a true one, none in the wrong direction, and no clear one that passes. */
+    private void expect(String path, Quantity quantity, boolean clear, Answer answer) {
+        Answer truth = Answer.of(drawn.direction(quantity));
+        String name = path + ", " + quantity;
+        count(name + ", false change", answer.isChange() && answer != truth);
+        if (clear) {
+            count(name + ", missed " + truth, answer != truth && answer != Answer.UNDECIDED);
+        }
+        if (clear || (truth == Answer.SAME && drawn.hasSteadyBytes())) {
+            count(name + ", undecided", answer == Answer.UNDECIDED);
+        }
+    }
+
+    private void twoBuilds(Compared change) {
+        if (drawn.lucky() >= 0.2 && drawn.size() == 0.02 && drawn.isClear(Quantity.BYTES)) {
+            count("two builds, small rise beside lucky forks, not caught", !change.hasWorseCounts());
+        }
+        Compared swapped = compare(1, drawn.forks(true, 1), drawn.forks(false, 0));
+        for (Quantity quantity : List.of(Quantity.BYTES, Quantity.HITS, Quantity.TIME)) {
+            if (quantity != Quantity.TIME || drawn.changed() != Quantity.HITS) {
+                Answer answer = answer(change, quantity);
+                expect("two builds", quantity, drawn.isClear(quantity), answer);
+                if (drawn.changed() != quantity || drawn.isClear(quantity)) {
+                    count(
+                            "two builds, " + quantity + ", not mirrored by a swap",
+                            answer(swapped, quantity).ordinal() != 2 - answer.ordinal());
+                }
+            }
+        }
+    }
+
+    /** The new build has the forks that it had beside the old one. What is saved is the baseline of the same code again. */
+    private void savedCounts(Compared earlier, Compared change) {
+        Compared alone = sinceSaved(earlier, drawn.forks(true, 1));
+        Compared again = sinceSaved(alone, drawn.forks(true, 4));
+        for (Quantity quantity : COUNTS) {
+            Answer answer = answer(alone, quantity);
+            expect("saved counts", quantity, drawn.isClear(quantity), answer);
+            count(
+                    "saved counts, " + quantity + ", false change of the next",
+                    answer(again, quantity).isChange());
+            count(
+                    "saved counts, " + quantity + ", contradicts two builds",
+                    answer.isChange() && answer(change, quantity).ordinal() == 2 - answer.ordinal());
+        }
+    }
+
+    /** Four builds, each compared with its parent, of which the third has the change. */
+    private void history(Compared earlier, Compared change) throws IOException {
+        Compared later = compare(2, drawn.forks(true, 5), drawn.forks(true, 6));
+        Path file = Files.write(
+                folder.resolve(drawn.seed() + ".jsonl"),
+                Stream.of(earlier, change, later)
+                        .map(each -> ResultJson.write(each.result()))
+                        .toList());
+        List<Curve> curves = ResultHistory.read(file, 0.03, any -> true).curves();
+        Files.delete(file);
+        for (Quantity quantity : COUNTS) {
+            List<Curve> own = curves.stream()
+                    .filter(curve -> curve.quantity().equals(name(quantity)))
+                    .toList();
+            Function<String, Answer> at = build -> Answer.of(own.stream()
+                    .flatMap(curve -> curve.steps().stream()
+                            .filter(step -> curve.since(step).build().equals(build)))
+                    .mapToDouble(step -> step.after() - step.before())
+                    .sum());
+            expect("history", quantity, drawn.isClear(quantity), at.apply("c2"));
+            for (String same : List.of("c1", "c3")) {
+                count(
+                        "history, " + quantity + ", step at another build",
+                        at.apply(same).isChange());
+            }
+            if (drawn.isClear(quantity)) {
+                count("history, " + quantity + ", differs from two builds", at.apply("c2") != answer(change, quantity));
+            }
+        }
+    }
+
+    private void acceptedCounts() {
+        AcceptedCounts file = accept(new AcceptedCounts(0, List.of()), drawn.forks(false, 0));
+        CountFinding finding = check(file, drawn.forks(true, 1), false);
+        for (Quantity quantity : COUNTS) {
+            String name = name(quantity);
+            boolean ignored = file.of(BENCHMARK).orElseThrow().varying().contains(name);
+            Answer answer = ignored ? Answer.UNDECIDED : Answer.SAME;
+            if (finding instanceof CountFinding.Changed changed
+                    && changed.names().contains(name)) {
+                Double now = changed.now().exact().get(name);
+                // A count that has begun to vary fails without a direction.
+                answer = now == null
+                        ? drawn.direction(quantity) < 0 ? Answer.LESS : Answer.MORE
+                        : Answer.of(now - changed.before().exact().get(name));
+            }
+            boolean varies =
+                    quantity == Quantity.BYTES ? drawn.scatter() > 0 || drawn.burst() > 0 : drawn.hitValues() > 1;
+            if (!(ignored && varies)) {
+                expect("accepted counts", quantity, drawn.isClear(quantity), answer);
+            }
+        }
+        count(
+                "accepted counts, fail after --accept",
+                check(accept(file, drawn.forks(true, 2)), drawn.forks(true, 3), false) instanceof CountFinding.Changed);
+    }
+
+    private static AcceptedCounts accept(AcceptedCounts file, Forks forks) {
+        return file.accepting(List.of(check(file, forks, true)), JDK);
+    }
+
+    private static CountFinding check(AcceptedCounts file, Forks forks, boolean accepting) {
+        return new CountsCheck(file, JDK, accepting).check(BENCHMARK, any -> forks.brief(), any -> forks.lengthy());
+    }
+
+    private static String name(Quantity count) {
+        return count == Quantity.BYTES ? AllocatedBytes.NAME : DrawnBenchmark.HITS;
+    }
+
+    private static Answer answer(Compared compared, Quantity quantity) {
+        if (quantity == Quantity.TIME) {
+            return switch (compared.result().verdict()) {
+                case SLOWER -> Answer.MORE;
+                case FASTER -> Answer.LESS;
+                case NO_DIFFERENCE -> Answer.SAME;
+                default -> Answer.UNDECIDED;
+            };
+        }
+        Count count = compared.changed().get(name(quantity));
+        if (count != null) {
+            return Answer.of(count.after() - count.before());
+        }
+        return compared.reasons().stream().anyMatch(line -> line.startsWith(name(quantity) + ": unclear"))
+                ? Answer.UNDECIDED
+                : Answer.SAME;
+    }
+
+    private static Compared compare(int parent, Forks old, Forks now) {
+        GivenRace race = new GivenRace().with(BENCHMARK.name(), () -> {
+            List<List<ProcessTurn>> sides = List.of(old.optimized(0), now.optimized(1));
+            return IntStream.range(0, 2 * sides.getFirst().size())
+                    .mapToObj(i -> sides.get(i % 2).get(i / 2))
+                    .toList();
+        });
+        // Only the times of the change are judged. The others get a wide margin, which saves pairs.
+        DecisionRule rule =
+                DecisionRule.of(parent == 1 ? DecisionRule.DEFAULT_MARGIN : 0.5, DecisionRule.DEFAULT_MAX_PAIRS);
+        return only(new BuildComparison(race, Shard.ALL, rule, origin(parent), any -> List.of()));
+    }
+
+    private static Compared sinceSaved(Compared saved, Forks now) {
+        ComparedBenchmark read = ResultJson.read(ResultJson.write(saved.result()));
+        GivenRace race = new GivenRace().with(BENCHMARK.name(), () -> now.optimized(0));
+        return only(new BuildComparison(race, Shard.ALL, List.of(read), origin(1)));
+    }
+
+    private static ComparisonOrigin origin(int parent) {
+        return new ComparisonOrigin("c" + parent, "c" + (parent + 1), "JDK " + JDK, "");
+    }
+
+    private static Compared only(BuildComparison comparison) {
+        return (Compared)
+                comparison.run(new ComparisonProgress() {}, TimeBudget.NONE).getFirst();
+    }
+}
