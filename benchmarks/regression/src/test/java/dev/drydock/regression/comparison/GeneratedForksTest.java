@@ -83,7 +83,7 @@ class GeneratedForksTest {
     @Test
     @Tag("long")
     void chanceDecidesNoVerdictInManyTries() throws IOException {
-        judge(5000);
+        judge(Math.max(250, 50 * Integer.getInteger("drydock.long.percent", 100)));
     }
 
     private void judge(int benchmarks) throws IOException {
