@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * The queue and the cores of a server: accepts jobs, serves them according to the queueing discipline, and reports when
@@ -24,11 +25,13 @@ final class JobQueue {
     private final ServerPart part;
     private final Cores cores;
     private final WaitingJobs waiting;
+    private final Supplier<Admission> admission;
     private Intake intake;
     private final Randomness random;
     private final Listener listener;
     private final Set<Job> running = new LinkedHashSet<>();
     private final Set<Job> held = new LinkedHashSet<>();
+    private final Set<Job> away = new LinkedHashSet<>();
     private final Occupancy occupancy;
     private final LoadMeter meter;
     private Condition condition = Condition.WELL;
@@ -49,7 +52,7 @@ final class JobQueue {
         /** A core starts working on a job. */
         void begun(Job job);
 
-        /** A job must be answered. */
+        /** A job must be answered, unless the server is down. */
         void left(Job job, Ended ended);
 
         /** The answer to a job is lost. */
@@ -62,15 +65,22 @@ final class JobQueue {
     /**
      * Creates an empty server.
      *
-     * @param admission null to accept everything for which there is room, in order
+     * @param admission gives the rules at each start; null to accept everything for which there is room, in order
      * @param random for the effects of faults
      */
-    JobQueue(World world, ServerPart part, Cores cores, Admission admission, Randomness random, Listener listener) {
+    JobQueue(
+            World world,
+            ServerPart part,
+            Cores cores,
+            Supplier<Admission> admission,
+            Randomness random,
+            Listener listener) {
         this.world = world;
         this.part = part;
         this.cores = cores;
         this.waiting = new WaitingJobs(part.discipline());
-        this.intake = intake(admission);
+        this.admission = admission;
+        this.intake = intake();
         this.random = random;
         this.listener = listener;
         this.rate = part.speed();
@@ -162,8 +172,9 @@ final class JobQueue {
         intake.served(job.arrived, world.now());
         if (job.calls != null && !part.calls().holdsCore()) {
             job.state = Job.State.AWAY;
+            away.add(job);
             job.calls.start(called -> {
-                if (job.state == Job.State.AWAY) {
+                if (away.remove(job)) {
                     job.state = Job.State.GONE;
                     answer(job, called);
                 }
@@ -250,7 +261,10 @@ final class JobQueue {
                 refused = release(job);
                 exit(job);
             }
-            case AWAY -> job.state = Job.State.GONE;
+            case AWAY -> {
+                away.remove(job);
+                job.state = Job.State.GONE;
+            }
             case GONE -> {}
         }
         refused.forEach(each -> leave(each, Ended.REJECTED));
@@ -258,7 +272,13 @@ final class JobQueue {
 
     /** Changes the condition of the server. When a stall ends, the requests received during it are dropped. */
     void condition(Condition next) {
+        boolean wasDown = condition.down();
         condition = next;
+        if (next.down() && !wasDown) {
+            crash();
+        } else if (wasDown && !next.down()) {
+            restart();
+        }
         if (!next.stalled()) {
             List<Job> forgotten = List.copyOf(held);
             held.clear();
@@ -268,6 +288,35 @@ final class JobQueue {
         if (idleUnreported) {
             reportIfIdle();
         }
+    }
+
+    /** Loses all jobs, the waiting ones first so that none of them starts. Calls to services that were sent go on. */
+    private void crash() {
+        List<Job> all = new ArrayList<>();
+        while (waiting.size() > 0) {
+            all.add(waiting.take(false));
+        }
+        all.addAll(running);
+        all.addAll(held);
+        all.addAll(away);
+        for (Job job : all) {
+            if (job.calls != null) {
+                job.calls.abandon();
+            }
+            withdraw(job);
+            if (condition.silent()) {
+                listener.lost(job);
+            } else {
+                leave(job, Ended.FAILED);
+            }
+        }
+    }
+
+    /** Forgets what the server has learned. */
+    private void restart() {
+        intake = intake();
+        meter.restart(busyArea(), world.now());
+        idleUnreported = true;
     }
 
     /** Returns the core time of running jobs that their callers have given up, without what was returned before. */
@@ -287,15 +336,8 @@ final class JobQueue {
         return condition;
     }
 
-    /** Forgets what the server has learned, after a crash that it only acted. */
-    void restart(Admission admission) {
-        intake = intake(admission);
-        meter.restart(busyArea(), world.now());
-        reportIfIdle();
-    }
-
-    private Intake intake(Admission admission) {
-        return new Intake(part.cores(), part.queue().orElse(Integer.MAX_VALUE), admission);
+    private Intake intake() {
+        return new Intake(part.cores(), part.queue().orElse(Integer.MAX_VALUE), admission.get());
     }
 
     /** Sets the speed as a share of the usual one, regardless of faults. */

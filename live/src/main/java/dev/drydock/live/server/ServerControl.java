@@ -36,6 +36,13 @@ final class ServerControl {
         });
         context.control()
                 .register(
+                        "/control/silence",
+                        body -> loop.call(() -> {
+                            server.fallSilent();
+                            return null;
+                        }));
+        context.control()
+                .register(
                         "/control/forget",
                         body -> loop.call(() -> {
                             server.measures().forget();

@@ -2,6 +2,7 @@ package dev.drydock.live.server;
 
 import dev.drydock.engine.World;
 import dev.drydock.engine.server.Condition;
+import dev.drydock.engine.server.Trouble;
 import dev.drydock.live.discovery.Registrant;
 import dev.drydock.live.http.Draws;
 import dev.drydock.live.http.Exchange;
@@ -26,9 +27,9 @@ import dev.drydock.protocol.balance.Ended;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -41,6 +42,9 @@ import java.util.Set;
 public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
     private static final long MOST_WORK_NANOS = 3_600_000_000_000L;
     private static final long DRAWN = -1;
+
+    /** They stand for no request of the scenario, so they are answered even in a silent crash. */
+    private static final Set<String> SIDE_PATHS = Set.of(WorkHeaders.REPORT_PATH, WorkHeaders.REPLACED_PATH);
 
     private final Loop loop;
     private final ServerPart part;
@@ -81,7 +85,7 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
                 new SpinningCores(loop, part.cores(), part.speed(), part.manner() == ServerPart.Manner.METERED);
         };
 
-        this.queue = new JobQueue(world, part, cores, admission(), draws.split(), this);
+        this.queue = new JobQueue(world, part, cores, this::admission, draws.split(), this);
         String name = part.service() + "-" + part.name();
         this.measures = new ServerMeasures(name);
         measures.begin(queue, loop.now());
@@ -122,7 +126,6 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
         if (held) {
             held = false;
             listen(loop.call(queue::condition));
-            loop.execute(notices::start);
         }
     }
 
@@ -132,11 +135,15 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
         if (restarts) {
             loop.execute(pacer::restart);
         }
-        if (port == null && (!condition.down() || condition.silent())) {
+        boolean opens = port == null && (!condition.down() || condition.silent());
+        if (opens) {
             port = HttpPort.open(loop, part.address(), part.limits(), this::handle, this::refused);
         }
         if (restarts) {
             events.emit(What.STARTED, "");
+        }
+        if (opens) {
+            loop.execute(notices::start);
         }
     }
 
@@ -155,7 +162,7 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
     }
 
     private void handle(Exchange exchange) throws HttpException {
-        if (queue.condition().down()) {
+        if (queue.condition().down() && !SIDE_PATHS.contains(exchange.path())) {
             return;
         }
         switch (exchange.path()) {
@@ -271,7 +278,10 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
         }
     }
 
-    private void report(Exchange exchange) {
+    private void report(Exchange exchange) throws HttpException {
+        if (queue.condition().down()) {
+            throw new HttpException(503, "this server is down");
+        }
         HeaderText headers =
                 WorkHeaders.writeLoad(queue.load(), HeaderText.json()).with(WorkHeaders.BACKLOG, queue.backlogNanos());
         exchange.answer(200, headers, signature);
@@ -286,6 +296,10 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
 
     @Override
     public void left(Job job, Ended ended) {
+        if (queue.condition().down()) {
+            // It ends with its connection.
+            return;
+        }
         open.remove(job);
         hedged.remove(job.hedgeId);
         measures.left(job, ended);
@@ -303,7 +317,9 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
 
     @Override
     public void idle() {
-        notices.idle();
+        if (port != null) {
+            notices.idle();
+        }
     }
 
     /**
@@ -315,11 +331,10 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
             boolean wasDown = queue.condition().down();
             condition(next);
             if (next.down() && !wasDown) {
-                crash();
-            } else if (wasDown && !next.down()) {
-                queue.restart(admission());
+                callees.ifPresent(Callees::crash);
             }
             if (next.down() && !next.silent()) {
+                List.copyOf(open).forEach(this::drop);
                 closePort();
             }
             return wasDown || next.down();
@@ -333,17 +348,9 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
         }
     }
 
-    /** Loses all jobs, the waiting ones first so that none of them starts. Calls to services that were sent go on. */
-    private void crash() {
-        for (Job job : open.stream()
-                .sorted(Comparator.comparing(each -> each.state != Job.State.WAITING))
-                .toList()) {
-            if (job.calls != null) {
-                job.calls.abandon();
-            }
-            drop(job);
-        }
-        callees.ifPresent(Callees::crash);
+    /** Loses its jobs as in a silent crash, so that their work can be counted before the process is killed. */
+    void fallSilent() {
+        queue.condition(Condition.of(List.of(new Trouble.Crash(true))));
     }
 
     /** Also changes its registration. */

@@ -49,7 +49,7 @@ final class LiveQueue implements ServerQueue, JobQueue.Listener {
                 world,
                 part,
                 new SleepingCores(world, kind.speed()),
-                kind.rules()
+                () -> kind.rules()
                         .map(rules -> rules.create(world.stream(streams + "/admission")))
                         .orElse(null),
                 world.stream(streams + "/troubles"),

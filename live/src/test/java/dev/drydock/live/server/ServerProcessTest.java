@@ -8,27 +8,39 @@ import dev.drydock.balance.limit.FixedLimit;
 import dev.drydock.engine.server.Condition;
 import dev.drydock.engine.server.Discipline;
 import dev.drydock.engine.server.Trouble;
+import dev.drydock.live.fleet.local.TestPorts;
+import dev.drydock.live.http.HeaderText;
+import dev.drydock.live.http.HttpPort;
+import dev.drydock.live.http.Loop;
 import dev.drydock.live.http.WorkHeaders;
+import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.CallsPlan;
 import dev.drydock.live.plan.HttpLimits;
 import dev.drydock.live.plan.Plans;
 import dev.drydock.live.plan.ServerPart;
 import dev.drydock.live.plan.ServerPart.Manner;
+import dev.drydock.live.process.InternalErrors;
 import dev.drydock.live.service.HttpRules;
 import dev.drydock.live.service.TestServers;
 import dev.drydock.live.service.TestServers.TestProcess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 class ServerProcessTest {
@@ -45,6 +57,28 @@ class ServerProcessTest {
 
     private static ServerPart with(int cores, double speed, Optional<Integer> queue, Manner manner) throws Exception {
         return with(cores, speed, queue, manner, Discipline.FIFO, Optional.empty());
+    }
+
+    private static ServerPart notifying(Address balancer) throws Exception {
+        ServerPart usual = TestServers.server(0);
+        return new ServerPart(
+                usual.service(),
+                0,
+                usual.address(),
+                1,
+                1,
+                usual.queue(),
+                usual.discipline(),
+                usual.manner(),
+                usual.pace(),
+                usual.work(),
+                usual.admission(),
+                VERY_LONG,
+                List.of(balancer),
+                HttpLimits.DEFAULT,
+                1,
+                Optional.empty(),
+                CallsPlan.NONE);
     }
 
     private static ServerPart with(
@@ -313,6 +347,100 @@ class ServerProcessTest {
         assertThat(harbour.work(server.at(), 20 * MILLI).get().statusCode()).isEqualTo(200);
         assertThat(lost).noneMatch(CompletableFuture::isDone);
         assertThat(harbour.counter(server, "wasted.nanos")).isZero();
+    }
+
+    @Test
+    void workThatASilentCrashLosesIsWastedOnceItsCallerGivesUp() throws Exception {
+        TestProcess server = harbour.start(with(3, 1, Optional.empty(), Manner.SLEEP));
+        var unused = harbour.work(
+                server.at(), VERY_LONG, WorkHeaders.DEADLINE, Long.toString(System.nanoTime() + VERY_LONG));
+        unused = harbour.work(server.at(), VERY_LONG, WorkHeaders.HEDGED, "7");
+        CompletableFuture<HttpResponse<String>> cancelled = harbour.work(server.at(), VERY_LONG);
+        harbour.awaitCounter(server, "requests", 3);
+        setTroubles(server, new Trouble.Crash(true));
+
+        long timedOut = harbour.counter(server, "wasted.nanos");
+        assertThat(timedOut).isPositive();
+        HttpRequest replaced = HttpRequest.newBuilder(URI.create("http://" + server.at() + WorkHeaders.REPLACED_PATH))
+                .header(WorkHeaders.HEDGED, "7")
+                .build();
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            client.send(replaced, HttpResponse.BodyHandlers.discarding());
+        }
+        assertThat(harbour.counter(server, "wasted.nanos")).isGreaterThan(timedOut);
+        cancelled.cancel(true);
+        harbour.awaitCounter(server, "wasted.nanos", harbour.counter(server, "busy.nanos") - MILLI);
+    }
+
+    @Test
+    void workIsWastedWhenAServerFallsSilentBeforeAKill() throws Exception {
+        TestProcess server = harbour.start(with(1, 1, Optional.empty(), Manner.SLEEP));
+        CompletableFuture<HttpResponse<String>> lost = harbour.work(
+                server.at(), VERY_LONG, WorkHeaders.DEADLINE, Long.toString(System.nanoTime() + VERY_LONG));
+        harbour.awaitCounter(server, "requests", 1);
+        harbour.control(server, "/control/silence", "{}");
+
+        assertThat(harbour.counter(server, "wasted.nanos")).isPositive();
+        assertThat(lost).isNotDone();
+        lost.cancel(true);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRestartedServerSaysOnceThatItIsIdleWhenItListens(boolean silent) throws Exception {
+        Address at = TestPorts.next();
+        ServerPart part = notifying(at);
+        List<Boolean> listened = new CopyOnWriteArrayList<>();
+        try (Loop loop = new Loop("balancer", InternalErrors::report)) {
+            HttpPort balancer = HttpPort.open(
+                    loop,
+                    at,
+                    HttpLimits.DEFAULT,
+                    notice -> {
+                        listened.add(listens(part.address()));
+                        notice.answer(200, HeaderText.json(), new byte[0]);
+                    },
+                    (who, why) -> {});
+            TestProcess server = harbour.start(part);
+            TestServers.await(() -> listened.size() == 1);
+            CompletableFuture<HttpResponse<String>> lost = harbour.work(server.at(), VERY_LONG);
+            harbour.awaitCounter(server, "requests", 1);
+            setTroubles(server, new Trouble.Crash(silent));
+            setTroubles(server);
+
+            TestServers.await(() -> listened.size() > 1);
+            // So that a further notice could arrive.
+            Thread.sleep(200);
+            assertThat(listened).containsExactly(true, true);
+            assertThat(harbour.counter(server, "requests.failed")).isZero();
+            lost.cancel(true);
+            loop.execute(balancer::close);
+        }
+    }
+
+    private static boolean listens(Address at) {
+        try (Socket socket = new Socket()) {
+            socket.connect(at.socketAddress());
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    @Test
+    void aCrashLosesTheCostsOfProbesToo() throws Exception {
+        TestProcess server = harbour.start(with(1, 1, Optional.empty(), Manner.SLEEP));
+        HttpRequest probe = HttpRequest.newBuilder(URI.create("http://" + server.at() + "/load"))
+                .header(WorkHeaders.COST, Long.toString(VERY_LONG))
+                .build();
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            client.send(probe, HttpResponse.BodyHandlers.discarding());
+        }
+        setTroubles(server, new Trouble.Crash(true));
+        setTroubles(server);
+
+        assertThat(harbour.read(server.at(), "/load").headers().firstValue(WorkHeaders.BACKLOG))
+                .hasValue("0");
     }
 
     @Test

@@ -55,9 +55,14 @@ class ServerQueueContractTest {
         for (Step step : story) {
             simulation.runUntil(step.at());
             diary.add(simulation.now() + ": -- " + step.what());
+            int before = diary.size();
             step.does().accept(queue);
             // The balancer processes notifications after the current event.
             simulation.runFor(0);
+            if (step.what().contains(Trouble.Crash.class.getSimpleName())) {
+                // The connections that a crash breaks have no order.
+                diary.subList(before, diary.size()).sort(null);
+            }
             noting.note(queue.totals());
             backlogs.add(queue.backlog());
         }
@@ -295,8 +300,10 @@ class ServerQueueContractTest {
                             new Trouble.Sinkhole(),
                             new Trouble.BlackHole(),
                             new Trouble.Closing(),
-                            new Trouble.Leak(0.4))
-                    .get(random.nextInt(7));
+                            new Trouble.Leak(0.4),
+                            new Trouble.Crash(false),
+                            new Trouble.Crash(true))
+                    .get(random.nextInt(9));
             troubles.add(trouble);
         } else {
             troubles.remove(random.nextInt(troubles.size()));
