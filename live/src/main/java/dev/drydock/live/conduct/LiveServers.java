@@ -177,6 +177,12 @@ final class LiveServers implements ServerMeans {
                             + (condition.silent() ? "silent" : "refuse connections"));
         }
         if (isKilled && condition.silent()) {
+            if (processes.container(server).takesAddressAlong() && processes.isRunning(server)) {
+                // Callers will give its requests up, and only the server knows how much work that wastes.
+                ProcessCommands commands = processes.commands();
+                commands.between(server, () -> commands.send(server, "/control/silence", Map.of()));
+                readCounters.run();
+            }
             // The whole machine dies.
             processes.inParallel(
                     Stream.concat(Stream.of(server), agent.stream()).toList(), each -> processes.kill(each, ""));

@@ -39,6 +39,7 @@ class LiveServersTest {
     private LiveServers servers;
     private volatile boolean isContainer;
     private volatile boolean startsSlowly;
+    private volatile boolean countedLosses;
 
     @BeforeEach
     void start() throws Exception {
@@ -55,7 +56,7 @@ class LiveServersTest {
                 }
             }
         };
-        ports.add(first, List.of("/control/server"));
+        ports.add(first, List.of("/control/server", "/control/silence"));
         ports.add("api-s2", List.of("/control/server"));
         ports.add("api-b1", List.of("/control/servers"));
         List<ServerPlace> places = List.of(
@@ -65,7 +66,13 @@ class LiveServersTest {
                 new Member("api-b1", Member.Kind.BALANCER, TestServers.among("random", places), AT, Member.Limits.NONE),
                 new Member("api-s1", Member.Kind.SERVER, TestServers.server(0), AT, Member.Limits.NONE),
                 new Member("api-s2", Member.Kind.SERVER, TestServers.server(1), AT, Member.Limits.NONE));
-        servers = new LiveServers("api", members, ports.processes, ports.logbook, () -> {});
+        servers = new LiveServers("api", members, ports.processes, ports.logbook, this::readCounters);
+    }
+
+    private void readCounters() {
+        if (ports.processes.isRunning("api-s1") && ports.lastBody("api-s1", "/control/silence") != null) {
+            countedLosses = true;
+        }
     }
 
     @AfterEach
@@ -243,8 +250,19 @@ class LiveServersTest {
         isContainer = silent;
         setTroubles(new Trouble.Crash(silent));
         assertThat(ports.processes.isUp("api-s1")).isFalse();
+        assertThat(countedLosses).isEqualTo(silent);
         setTroubles();
         assertThat(ports.processes.lives("api-s1")).isEqualTo(2);
+    }
+
+    @Test
+    @Tag("simulation")
+    void aFrozenContainerIsKilledWithoutBeingAskedForItsLosses() {
+        isContainer = true;
+        setTroubles(new Trouble.Pause());
+        setTroubles(new Trouble.Pause(), new Trouble.Crash(true));
+        assertThat(ports.processes.isUp("api-s1")).isFalse();
+        assertThat(ports.lastBody("api-s1", "/control/silence")).isNull();
     }
 
     @Test
