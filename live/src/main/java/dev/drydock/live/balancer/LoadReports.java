@@ -5,6 +5,7 @@ import dev.drydock.engine.balance.BulletinBoard;
 import dev.drydock.live.http.HeaderText;
 import dev.drydock.live.http.Headers;
 import dev.drydock.live.http.HttpException;
+import dev.drydock.live.http.HttpPeer;
 import dev.drydock.live.http.WorkHeaders;
 import dev.drydock.live.plan.BalancerPart.BoardPlan;
 import dev.drydock.live.plan.Delays;
@@ -16,16 +17,21 @@ import java.util.List;
  * As in the simulator, the latency between balancer and server does not delay them.
  */
 final class LoadReports {
+    /** A server whose machine has died neither answers nor closes its connections. */
+    private static final long PATIENCE_NANOS = 1_000_000_000L;
+
     private final World world;
     private final List<Upstream> upstreams;
     private final BulletinBoard board;
-    /** True while a report is in transit; no second one is requested. */
-    private final boolean[] asked;
+    /** By server: the request for a report that is in transit; null if there is none. */
+    private final Asked[] asked;
+
+    private record Asked(long at, HttpPeer.Call call) {}
 
     LoadReports(World world, BoardPlan plan, List<Upstream> upstreams) {
         this.world = world;
         this.upstreams = upstreams;
-        this.asked = new boolean[upstreams.size()];
+        this.asked = new Asked[upstreams.size()];
         this.board = new BulletinBoard(
                 world, asked.length, plan.refreshNanos(), plan.apart(), world.stream("board"), this::ask);
     }
@@ -35,12 +41,14 @@ final class LoadReports {
     }
 
     private void ask(int server) {
-        if (asked[server]) {
-            return;
-        }
-        asked[server] = true;
         long at = world.now();
-        upstreams
+        if (asked[server] != null) {
+            if (at - asked[server].at() < PATIENCE_NANOS) {
+                return;
+            }
+            asked[server].call().cancel();
+        }
+        HttpPeer.Call call = upstreams
                 .get(server)
                 .send(
                         Upstream.Message.get(WorkHeaders.REPORT_PATH, new HeaderText()),
@@ -48,7 +56,7 @@ final class LoadReports {
                         new Upstream.Listener() {
                             @Override
                             public void answered(int status, Headers headers, byte[] body) {
-                                asked[server] = false;
+                                asked[server] = null;
                                 try {
                                     Load load = status == 200 ? WorkHeaders.readLoad(headers) : null;
                                     if (load != null) {
@@ -62,8 +70,9 @@ final class LoadReports {
 
                             @Override
                             public void failed(boolean refused) {
-                                asked[server] = false;
+                                asked[server] = null;
                             }
                         });
+        asked[server] = new Asked(at, call);
     }
 }

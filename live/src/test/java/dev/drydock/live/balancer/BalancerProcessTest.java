@@ -33,8 +33,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 class BalancerProcessTest {
@@ -297,24 +300,67 @@ class BalancerProcessTest {
         }
     }
 
+    private static BulletinBoard startedBoard(Loop loop, Address server) {
+        return loop.call(() -> {
+            ServerPlace place = new ServerPlace("s1", server, 1, 0, 1, Delays.NONE);
+            List<Upstream> upstreams = List.of(new Upstream(loop, place, HttpLimits.DEFAULT, new Draws(1)));
+            BulletinBoard board =
+                    new LoadReports(new LoopWorld(loop, 1), BalancerPart.BoardPlan.CURRENT, upstreams).board();
+            board.start(0);
+            return board;
+        });
+    }
+
     @Test
     void loadReportsFollowAServerIntoABlackHoleAndOutOfIt() throws Exception {
-        ServerPart part = TestServers.server(0);
-        TestProcess server = harbour.start(part);
+        TestProcess server = harbour.start(TestServers.server(0));
         harbour.control(server, "/control/server", "{\"stalled\":true}");
         try (Loop loop = new Loop("balancer", InternalErrors::report)) {
-            BulletinBoard board = loop.call(() -> {
-                ServerPlace place = TestServers.places(List.of(part)).getFirst();
-                List<Upstream> upstreams = List.of(new Upstream(loop, place, HttpLimits.DEFAULT, new Draws(1)));
-                return new LoadReports(new LoopWorld(loop, 1), BalancerPart.BoardPlan.CURRENT, upstreams).board();
-            });
-            loop.execute(() -> board.start(0));
+            BulletinBoard board = startedBoard(loop, server.at());
 
             CompletableFuture<HttpResponse<String>> held = harbour.work(server.at(), MILLI);
             TestServers.await(() -> loop.call(() -> board.requestsAt(0)) == 1);
             harbour.control(server, "/control/server", "{}");
             TestServers.await(() -> loop.call(() -> board.requestsAt(0)) == 0);
             held.cancel(true);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{\"down\":true}",
+                "{\"down\":true,\"silent\":true}",
+                "{\"refuses\":true}",
+                "{\"errors\":1}",
+                "{\"loses\":1}"
+            })
+    void loadReportsGoOnAfterAFault(String fault) throws Exception {
+        TestProcess server = harbour.start(TestServers.server(0));
+        harbour.control(server, "/control/server", fault);
+        try (Loop loop = new Loop("balancer", InternalErrors::report)) {
+            BulletinBoard board = startedBoard(loop, server.at());
+            // So that some reports are due during the fault.
+            Thread.sleep(200);
+            harbour.control(server, "/control/server", "{}");
+
+            CompletableFuture<HttpResponse<String>> working = harbour.work(server.at(), 600_000 * MILLI);
+            TestServers.await(() -> loop.call(() -> board.requestsAt(0)) == 1);
+            working.cancel(true);
+        }
+    }
+
+    @Test
+    void aLoadReportThatIsNeverAnsweredIsAskedForAgain() throws Exception {
+        AtomicInteger asked = new AtomicInteger();
+        Address at = TestPorts.next();
+        try (Loop loop = new Loop("balancer", InternalErrors::report)) {
+            HttpPort mute =
+                    HttpPort.open(loop, at, HttpLimits.DEFAULT, any -> asked.incrementAndGet(), (who, why) -> {});
+            startedBoard(loop, at);
+
+            TestServers.await(() -> asked.get() > 1);
+            loop.execute(mute::close);
         }
     }
 
