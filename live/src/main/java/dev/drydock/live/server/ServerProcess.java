@@ -25,7 +25,6 @@ import dev.drydock.live.process.ProcessContext;
 import dev.drydock.protocol.balance.Admission;
 import dev.drydock.protocol.balance.Ended;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -33,6 +32,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * A server as a process. Answers {@code POST /work} after the amount of work in its headers, {@code GET /healthz}
@@ -65,6 +66,9 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
 
     /** The jobs whose clients wait for an answer. */
     private final Set<Job> open = new LinkedHashSet<>();
+
+    /** Not a monitor, because virtual threads wait for the loop while they hold it. */
+    private final Lock changing = new ReentrantLock();
 
     private Optional<Registrant> registrant = Optional.empty();
     private boolean held = true;
@@ -122,10 +126,15 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
     }
 
     /** Lets it serve from now on, unless it is down. For any thread except the loop's. */
-    synchronized void release() throws IOException {
-        if (held) {
-            held = false;
-            listen(loop.call(queue::condition));
+    void release() throws IOException {
+        changing.lock();
+        try {
+            if (held) {
+                held = false;
+                listen(loop.call(queue::condition));
+            }
+        } finally {
+            changing.unlock();
         }
     }
 
@@ -326,25 +335,26 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
      * Changes the condition of the server. While it is down it has no port, or in a silent crash one that never answers. For any
      * thread except the loop's.
      */
-    synchronized void change(Condition next) {
-        boolean hasCrash = loop.call(() -> {
-            boolean wasDown = queue.condition().down();
-            condition(next);
-            if (next.down() && !wasDown) {
-                callees.ifPresent(Callees::crash);
-            }
-            if (next.down() && !next.silent()) {
-                List.copyOf(open).forEach(this::drop);
-                closePort();
-            }
-            return wasDown || next.down();
-        });
-        if (hasCrash && !held) {
-            try {
+    void change(Condition next) throws IOException {
+        changing.lock();
+        try {
+            boolean hasCrash = loop.call(() -> {
+                boolean wasDown = queue.condition().down();
+                condition(next);
+                if (next.down() && !wasDown) {
+                    callees.ifPresent(Callees::crash);
+                }
+                if (next.down() && !next.silent()) {
+                    List.copyOf(open).forEach(this::drop);
+                    closePort();
+                }
+                return wasDown || next.down();
+            });
+            if (hasCrash && !held) {
                 listen(next);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
             }
+        } finally {
+            changing.unlock();
         }
     }
 
