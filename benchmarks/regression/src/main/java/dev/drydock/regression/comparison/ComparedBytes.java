@@ -3,13 +3,16 @@ package dev.drydock.regression.comparison;
 import dev.drydock.regression.AllocatedBytes;
 import dev.drydock.regression.ComparedBenchmark.Count;
 import dev.drydock.regression.ProcessTurn;
+import dev.drydock.regression.decision.DecisionRule;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * The bytes that an operation allocates in two builds. They have changed if the {@link ForkBytes} of the builds are clearly
- * separated. If those vary, or other turns allocate much more, the {@link TotalBytes} are compared too.
+ * separated. If those vary, or other turns allocate much more, the {@link TotalBytes} are compared too. The
+ * {@link ComparedForks} must confirm any change.
  */
 final class ComparedBytes {
     /** Earlier releases saved only the lowest turn. Results have no version, so only their date shows that. */
@@ -22,6 +25,7 @@ final class ComparedBytes {
     private boolean savedLowest;
     private boolean savedMean;
     private double savedScatter;
+    private List<Double> savedForks = List.of();
 
     /** @param margin the relative difference that may be chance */
     ComparedBytes(double margin) {
@@ -31,11 +35,12 @@ final class ComparedBytes {
 
     /** Takes the new build of a result that was saved at this time as the old build. */
     void addSaved(Count bytes, String at) {
-        before.add(bytes.after(), 0);
+        before.add(bytes.after(), bytes.ofJmh());
         saved = true;
         savedLowest = !at.isEmpty() && at.compareTo(MEANS_SINCE) < 0;
         savedMean = bytes.mean();
         savedScatter = bytes.scatter();
+        savedForks = bytes.forks();
     }
 
     /** @param first the side that is side 0 of the round */
@@ -43,7 +48,7 @@ final class ComparedBytes {
         if (first == 0) {
             totals.add(round);
         } else if (saved && !savedLowest) {
-            totals.add(before.low(), round);
+            totals.add(before.low(), before.ofJmh(), round);
         }
         before.add(round.stream().filter(turn -> !turn.warmup() && turn.side() + first == 0));
         after.add(round.stream().filter(turn -> !turn.warmup() && turn.side() + first == 1));
@@ -51,33 +56,95 @@ final class ComparedBytes {
 
     /** Returns the bytes of both builds; empty unless both have some. */
     Optional<Count> count() {
+        return estimate()
+                .map(bytes -> new Count(
+                        bytes.before(),
+                        bytes.after(),
+                        bytes.mean(),
+                        bytes.overhead(),
+                        bytes.scatter(),
+                        isChance(bytes),
+                        toSave(bytes),
+                        after.isApart(after.ofJmh(), bytes.after()) ? after.ofJmh() : 0));
+    }
+
+    private Optional<Count> estimate() {
         return before.isEmpty() || after.isEmpty() ? Optional.empty() : means().or(() -> Optional.of(marked(lowest())));
     }
 
     /** Returns the bytes if they differ by more than chance. */
     Optional<Count> changed() {
-        return count().filter(this::hasChanged);
+        return estimate().filter(this::hasChanged).filter(this::isConfirmed);
+    }
+
+    private Optional<Count> unconfirmed() {
+        return estimate().filter(this::hasChanged).filter(bytes -> !isConfirmed(bytes));
+    }
+
+    private boolean isConfirmed(Count bytes) {
+        if (saved) {
+            // Saved bytes without forks stand for enough that agreed.
+            List<Double> old = savedForks.isEmpty() ? Collections.nCopies(ForkBytes.LEAD, before.low()) : savedForks;
+            return new ComparedForks(old, newForks(bytes)).confirm(bytes);
+        }
+        // Means vary so much that those of a few pairs are often apart by chance.
+        return new ComparedForks(before.each(), after.each()).confirm(bytes)
+                || (bytes.mean()
+                        && after.each().size() >= ForkBytes.LEAD
+                        && totals.each().confirm(bytes));
+    }
+
+    private List<Double> newForks(Count bytes) {
+        return bytes.mean() ? totals.each().after() : after.each();
+    }
+
+    /** Returns true if a history would take a difference for a step, although the forks do not confirm it. */
+    private boolean isChance(Count bytes) {
+        double less = Math.min(bytes.before(), bytes.after());
+        double gap = Math.abs(bytes.after() - bytes.before());
+        return after.isApart(gap, less)
+                && (!bytes.mean() || gap > AllocatedBytes.MARGIN_OF_MEANS * less)
+                && !isConfirmed(bytes);
+    }
+
+    /** A few forks may miss a level, so the latest saved ones are kept until the bytes change. */
+    private List<Double> toSave(Count bytes) {
+        List<Double> kept = changed().isEmpty() ? savedForks : List.of();
+        List<Double> all =
+                Stream.concat(kept.stream(), newForks(bytes).stream()).toList();
+        List<Double> latest = all.subList(Math.max(0, all.size() - DecisionRule.DEFAULT_MAX_PAIRS), all.size());
+        double least = Collections.min(latest);
+        boolean agree = (kept.isEmpty() && after.allAgree()) || !after.isApart(Collections.max(latest) - least, least);
+        return agree ? List.of() : latest;
     }
 
     /** Returns true if the bytes of a single process would be a poor baseline for the next comparison. */
     boolean mayVary() {
-        return count().filter(bytes -> savedMean || bytes.mean() || bytes.scatter() > 0)
+        return estimate()
+                .filter(bytes -> savedMean || bytes.mean() || bytes.scatter() > 0)
                 .isPresent();
     }
 
-    /** Returns true if further forks may show that those so far were unusual. A few that all agree suffice for no change. */
+    /**
+     * Returns true if further forks may show that those so far were unusual. A few that all agree suffice for no change, unless the
+     * saved ones differ.
+     */
     boolean isUnsettled() {
-        return count().isPresent()
-                && Stream.of(before, after)
+        if (estimate().isEmpty()) {
+            return false;
+        }
+        boolean doubt = lowestChanged() || !savedForks.isEmpty();
+        // Bursts often differ by chance, so beside steady lowest turns only a rise is worth further pairs.
+        boolean steady = !saved && after.allAgree() && !after.maySettle();
+        return unconfirmed().filter(bytes -> !(bytes.mean() && steady)).isPresent()
+                || Stream.of(before, after)
                         .skip(saved ? 1 : 0)
-                        .anyMatch(build -> build.maySettle() && (!build.allAgree() || lowestChanged()));
+                        .anyMatch(build -> build.maySettle() && (!build.allAgree() || doubt));
     }
 
     /** Returns true if the new build seems to allocate more, but further rounds are needed to rule out chance. */
     boolean isUnclear() {
-        boolean byTotals = !saved || count().filter(Count::mean).isPresent();
-        return ((byTotals && totals.seemHigher()) || seemsLucky())
-                && changed().filter(bytes -> bytes.after() >= bytes.before()).isEmpty();
+        return unconfirmed().filter(bytes -> bytes.after() > bytes.before()).isPresent();
     }
 
     /** Returns the means if the lowest turns miss bursts, or would pass for exact although they differ between forks. */
@@ -101,7 +168,10 @@ final class ComparedBytes {
                 lowest.after(),
                 false,
                 after.isApart(gap, less) && !after.isApart(gap - ofJmh, less),
-                scatter());
+                scatter(),
+                false,
+                List.of(),
+                0);
     }
 
     /** The few forks of one build may agree by chance, so a saved scatter fades only gradually. */
@@ -111,22 +181,14 @@ final class ComparedBytes {
                 : Math.max(before.scatter(), after.scatter());
     }
 
-    /** A lowest turn shows nothing if it is below a mean or differs between forks, so the means must decide. */
+    /** A lowest turn shows nothing if it is below a mean or its forks, or differs between forks, so the means must decide. */
     private boolean needsSavedMean() {
-        return savedMean && (after.varies() || (lowestChanged() && after.low() < before.low()));
+        double highest = savedForks.stream().reduce(before.low(), Math::max);
+        return savedMean && (after.varies() || (lowestChanged() && after.low() < highest));
     }
 
     private boolean lowestChanged() {
         return isAbove(after, before) || isAbove(before, after);
-    }
-
-    /** Returns true if only forks that may be unusual hide a rise. */
-    private boolean seemsLucky() {
-        if (!isUnsettled() || !before.halfAgree() || !after.halfAgree()) {
-            return false;
-        }
-        double old = before.median(0);
-        return after.isApart(after.median(Double.MAX_VALUE) - old - moreOfJmh(after, before), old);
     }
 
     /** Returns true if the usual bytes of one build are clearly above those of the other. */
@@ -137,10 +199,10 @@ final class ComparedBytes {
 
     /**
      * Returns the bytes by which a build may be higher because it is slower, and so divides JMH's own among fewer operations. Saved
-     * results lack that number, so they may differ by all of JMH's bytes.
+     * results may lack that number, so they may differ by all that JMH adds to the new build.
      */
     private double moreOfJmh(ForkBytes build, ForkBytes other) {
-        return saved ? after.ofJmh() : Math.max(0, build.ofJmh() - other.ofJmh());
+        return Math.max(saved ? after.ofJmh() : 0, build.ofJmh() - other.ofJmh());
     }
 
     private boolean hasChanged(Count count) {

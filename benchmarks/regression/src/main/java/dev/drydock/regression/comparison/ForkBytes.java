@@ -80,13 +80,14 @@ final class ForkBytes {
                 && (last == forks.size() - 1 || !agree(last, last + 1));
     }
 
-    boolean halfAgree() {
-        return 2 * agreeing() >= forks.size();
-    }
-
     /** Returns true if there are several forks, and all agree. */
     boolean allAgree() {
         return forks.size() > 1 && agreeing() == forks.size();
+    }
+
+    /** Returns the bytes of each fork. */
+    List<Double> each() {
+        return forks.stream().map(Fork::bytes).toList();
     }
 
     boolean isEmpty() {
@@ -114,13 +115,8 @@ final class ForkBytes {
      * @param expected chooses between two middle forks
      */
     double withoutLuck(double expected) {
-        double middle = median(expected);
+        double middle = Math.clamp(expected, bytes((forks.size() - 1) / 2), bytes(forks.size() / 2));
         return !isSettled() && isApart(middle - low(), low()) ? middle : low();
-    }
-
-    /** @param expected chooses between two middle forks */
-    double median(double expected) {
-        return Math.clamp(expected, bytes((forks.size() - 1) / 2), bytes(forks.size() / 2));
     }
 
     /** Returns the range of the forks, without those that are known to be unusual. */

@@ -7,16 +7,13 @@ import dev.drydock.stats.TrimmedMean;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 
 /**
  * All bytes over all operations of each process, as in JMH's {@code gc.alloc.rate.norm}. This includes allocations that fall
- * into few turns, but also those of code that is not fully compiled yet, so it needs statistics.
+ * into few turns, but also those of code that is not fully compiled yet, so it needs a wide margin.
  */
 final class TotalBytes {
-    private static final double LEVEL = 0.99;
-
     /** A trimmed mean of fewer values drops none. */
     private static final int TRIMMED = 5;
 
@@ -35,9 +32,10 @@ final class TotalBytes {
     }
 
     /** Adds a round of the new build alone, beside the saved bytes of the old one. */
-    void add(double before, List<ProcessTurn> round) {
+    void add(double before, double ofJmh, List<ProcessTurn> round) {
         saved = true;
-        add(new Pair(before, mean(round, 0, ProcessTurn::bytes), mean(round, 0, ProcessTurn::bytesOfJmh)));
+        double now = mean(round, 0, ProcessTurn::bytesOfJmh);
+        add(new Pair(before, mean(round, 0, ProcessTurn::bytes), Math.max(now, ofJmh - now)));
     }
 
     private void add(Pair pair) {
@@ -52,10 +50,6 @@ final class TotalBytes {
                         .filter(turn -> !turn.warmup() && turn.side() == side)
                         .toList(),
                 bytes);
-    }
-
-    private TrimmedMean of(ToDoubleFunction<Pair> value) {
-        return TrimmedMean.of(pairs.stream().mapToDouble(value).toArray());
     }
 
     /**
@@ -77,46 +71,32 @@ final class TotalBytes {
                 : Optional.of(new Count(usual(Pair::before), usual(Pair::after), true));
     }
 
+    /** Returns the totals of each process. */
+    ComparedForks each() {
+        return new ComparedForks(
+                pairs.stream().map(Pair::before).toList(),
+                pairs.stream().map(Pair::after).toList());
+    }
+
     /** Takes the middle one of processes that are too few to trim. Of two, the lower is warm. */
     private double usual(ToDoubleFunction<Pair> value) {
         double[] sorted = pairs.stream().mapToDouble(value).sorted().toArray();
         return sorted.length < TRIMMED
                 ? sorted[(sorted.length - 1) / 2]
-                : of(value).value();
+                : TrimmedMean.of(sorted).value();
     }
 
     private static boolean isAbove(double more, double less) {
         return more - less >= Math.max(AllocatedBytes.LEAST, AllocatedBytes.MARGIN_OF_MEANS * less);
     }
 
-    /** Returns true if the estimate for the new build is above the margin, however uncertain it is. */
-    boolean seemHigher() {
+    /** Returns true if the estimates differ by more than the margin and JMH's own bytes, however uncertain they are. */
+    boolean differ() {
         if (pairs.isEmpty()) {
             return false;
         }
-        double before = of(Pair::before).value();
-        return isAbove(
-                before
-                        + of(pair -> pair.after - pair.before).value()
-                        - of(Pair::noise).value(),
-                before);
-    }
-
-    /** Returns true if the builds differ by more than chance. */
-    boolean differ() {
-        if (saved) {
-            // There are too few processes for an interval.
-            return isUsual(pair -> isAbove(pair.after - pair.noise, pair.before))
-                    || isUsual(pair -> isAbove(pair.before, pair.after + pair.noise));
-        }
-        TrimmedMean apart = of(pair -> pair.after - pair.before);
-        double size = Math.abs(apart.value()) - of(Pair::noise).value();
-        double less = Math.min(of(Pair::before).value(), of(Pair::after).value());
-        return isAbove(less + size, less) && apart.halfWidth(LEVEL) < size;
-    }
-
-    /** Returns true if all processes show a change, or a clear majority. */
-    private boolean isUsual(Predicate<Pair> change) {
-        return 2 * pairs.stream().filter(change).count() - pairs.size() >= Math.min(pairs.size(), ForkBytes.LEAD);
+        double before = usual(Pair::before);
+        return isAbove(usual(pair -> pair.after - pair.noise), before)
+                || isAbove(before, usual(pair -> pair.after + pair.noise));
     }
 }

@@ -144,7 +144,7 @@ final class CountLevels implements Levels {
         double before = changed ? count.before() : old.measured;
         double drawn = old.point.value();
         // If the environment changed the older build's count, only the ratio is comparable, or near 0 the difference.
-        double after = count.overhead() ? before : count.after();
+        double after = count.overhead() || count.chance() ? before : count.after();
         double value = after + (drawn - before);
         if (CountSteps.isStep(0, Math.min(Math.min(drawn, before), Math.abs(drawn - before)), tolerance)) {
             value = drawn * after / before;

@@ -13,6 +13,7 @@ import dev.drydock.regression.ComparedBenchmark.Count;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -140,9 +141,28 @@ public final class ResultJson {
             Boolean overhead,
 
             @Json(value = "Share by which forks differ.", omitEmpty = true)
-            Double scatter) {
+            Double scatter,
+
+            @Json(value = "True if the forks do not confirm the difference.", omitEmpty = true)
+            Boolean chance,
+
+            @Json(value = "Bytes of the new build's forks, if they differ.", omitEmpty = true)
+            List<Double> forks,
+
+            @Json(value = "Upper bound of JMH's own bytes in the new build.", omitEmpty = true)
+            Double ofJmh) {
         Count count() {
-            return new Count(old, newer, Boolean.TRUE.equals(mean), Boolean.TRUE.equals(overhead), orZero(scatter));
+            return new Count(
+                    old,
+                    newer,
+                    Boolean.TRUE.equals(mean),
+                    Boolean.TRUE.equals(overhead),
+                    orZero(scatter),
+                    Boolean.TRUE.equals(chance),
+                    forks == null
+                            ? List.of()
+                            : forks.stream().filter(Objects::nonNull).toList(),
+                    orZero(ofJmh));
         }
     }
 
@@ -158,7 +178,14 @@ public final class ResultJson {
                                 count.after(),
                                 count.mean() ? true : null,
                                 count.overhead() ? true : null,
-                                count.scatter() > 0 ? rounded(count.scatter()) : null)));
+                                count.scatter() > 0 ? rounded(count.scatter()) : null,
+                                count.chance() ? true : null,
+                                count.forks().isEmpty()
+                                        ? null
+                                        : count.forks().stream()
+                                                .map(bytes -> Math.rint(bytes * 100) / 100)
+                                                .toList(),
+                                count.ofJmh() > 0 ? rounded(count.ofJmh()) : null)));
         Sides bytes = counts.remove(AllocatedBytes.NAME);
         SortedMap<String, Other> parts = new TreeMap<>();
         result.parts().forEach((name, change) -> parts.put(name, other(change, change.margin())));

@@ -434,6 +434,15 @@ class BuildComparisonTest {
                         .toList());
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1000, 800})
+    void savedBytesOfJmhAreNoFallInAFasterBuild(int now) {
+        race.with("a", () -> List.of(withJmh(0, 5, 1, 1000), withJmh(1, 5, 1, 1000)));
+        List<ComparedBenchmark> saved = List.of(ResultJson.read(ResultJson.write(only().result())));
+
+        sinceSaved(saved, now < 1000, () -> List.of(withJmh(0, 100, 1, now)));
+    }
+
     /** A turn in which each thread has this many operations, and JMH allocates 400 bytes. */
     private static ProcessTurn withJmh(int side, long operations, int threads, double bytes) {
         double all = bytes + 400.0 / (double) operations;

@@ -47,6 +47,15 @@ record DrawnBenchmark(
     }
 
     static DrawnBenchmark of(int seed) {
+        return of(seed, 0, 0, 0.05, 0.2);
+    }
+
+    /** Returns a benchmark whose forks are lucky about as often as not. */
+    static DrawnBenchmark withTwoLevels(int seed) {
+        return of(seed, 0.3, 0.4, 0.5, 0.6);
+    }
+
+    private static DrawnBenchmark of(int seed, double... lucky) {
         SplittableRandom random = new SplittableRandom(seed);
         Quantity changed = Quantity.values()[(int) any(random, 0, 0, 1, 1, 1, 1, 2, 3)];
         double size = switch (changed) {
@@ -59,7 +68,7 @@ record DrawnBenchmark(
                 any(random, 24, 400, 10_000, 1_000_000),
                 (int) any(random, 5, 200, 20_000, 20_000),
                 (int) any(random, 1, 1, 4),
-                any(random, 0, 0, 0.05, 0.2),
+                any(random, lucky),
                 any(random, 0.02, 0.08, 0.3),
                 any(random, 0, 0, 0.1),
                 any(random, 0, 0, 0, 0, 0, 0.001, 0.004, 0.02),
@@ -93,7 +102,7 @@ record DrawnBenchmark(
 
     /** Returns true if most forks allocate the same, in every turn. */
     boolean hasSteadyBytes() {
-        return scatter <= 0.001 && burst == 0;
+        return scatter <= 0.001 && burst == 0 && lucky <= 0.2;
     }
 
     /** Returns the forks of a build; the same number gives the same forks. */

@@ -17,6 +17,7 @@ import dev.drydock.regression.decision.DecisionRule;
 import dev.drydock.regression.history.Curve;
 import dev.drydock.regression.history.ResultHistory;
 import dev.drydock.regression.history.ResultJson;
+import dev.drydock.stats.Steps.Step;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,6 +61,10 @@ class GeneratedForksTest {
             return change == 0 ? SAME : change > 0 ? MORE : LESS;
         }
 
+        boolean mirrors(Answer other) {
+            return isChange() ? other.isChange() && other != this : this == SAME && other == SAME;
+        }
+
         boolean isChange() {
             return this == LESS || this == MORE;
         }
@@ -96,6 +101,38 @@ class GeneratedForksTest {
             history(earlier, change);
             acceptedCounts();
         }
+        assertRare();
+    }
+
+    /** Either level may gain a majority by chance, and another one in each build. */
+    @Test
+    void twoLevelsOfBytesAreNoChange() throws IOException {
+        for (int seed = 0; seed < Integer.getInteger("benchmarks", 250); seed++) {
+            drawn = DrawnBenchmark.withTwoLevels(seed);
+            Compared earlier = compare(0, drawn.forks(false, 2), drawn.forks(false, 3));
+            Compared change = compare(0, drawn.forks(false, 0), drawn.forks(true, 1));
+            Compared alone = sinceSaved(earlier, drawn.forks(true, 1));
+            Compared again = sinceSaved(alone, drawn.forks(true, 4));
+            // Levels that are further apart overlap after a change.
+            boolean clear = drawn.isClear(Quantity.BYTES) && drawn.removed() < 0.1;
+            expect("two builds", Quantity.BYTES, clear, answer(change, Quantity.BYTES));
+            expect("saved counts", Quantity.BYTES, clear, answer(alone, Quantity.BYTES));
+            count("same builds", answer(earlier, Quantity.BYTES).isChange());
+            count("next saved counts", answer(again, Quantity.BYTES).isChange());
+            count("history of the same builds", !stepsOfBytes(earlier).isEmpty());
+        }
+        assertRare();
+    }
+
+    private List<Step> stepsOfBytes(Compared only) throws IOException {
+        Path file = Files.writeString(folder.resolve("only.jsonl"), ResultJson.write(only.result()));
+        return ResultHistory.read(file, 0.03, any -> true).curves().stream()
+                .filter(curve -> curve.quantity().equals(AllocatedBytes.NAME))
+                .flatMap(curve -> curve.steps().stream())
+                .toList();
+    }
+
+    private void assertRare() {
         if (Boolean.getBoolean("rates")) {
             rates.forEach((name, rate) -> System.out.println(name + ": " + rate));
         }
@@ -138,7 +175,7 @@ class GeneratedForksTest {
                 if (drawn.changed() != quantity || drawn.isClear(quantity)) {
                     count(
                             "two builds, " + quantity + ", not mirrored by a swap",
-                            answer(swapped, quantity).ordinal() != 2 - answer.ordinal());
+                            !answer(swapped, quantity).mirrors(answer));
                 }
             }
         }
@@ -156,7 +193,7 @@ class GeneratedForksTest {
                     answer(again, quantity).isChange());
             count(
                     "saved counts, " + quantity + ", contradicts two builds",
-                    answer.isChange() && answer(change, quantity).ordinal() == 2 - answer.ordinal());
+                    answer.isChange() && answer(change, quantity).mirrors(answer));
         }
     }
 

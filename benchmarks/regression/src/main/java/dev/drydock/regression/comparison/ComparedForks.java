@@ -1,0 +1,46 @@
+package dev.drydock.regression.comparison;
+
+import dev.drydock.regression.ComparedBenchmark.Count;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Tests a change of bytes against the single forks. If those have several levels, another one can be the majority of each build by
+ * chance. So this permutation test asks whether forks of one build, dealt out at random, would look as different.
+ *
+ * @param before the bytes of each fork of the old build
+ * @param after those of the new one
+ */
+record ComparedForks(List<Double> before, List<Double> after) {
+    /** Standard deviations that confirm a change. The 99 % quantile would be too low, because the test is repeated after each fork. */
+    private static final double DEVIATIONS = 3.6;
+
+    /** Returns true if each fork is nearer to the bytes of its own build, or if too many are for chance. */
+    boolean confirm(Count change) {
+        if (before.stream().allMatch(fork -> place(fork, change) < 0)
+                && after.stream().allMatch(fork -> place(fork, change) > 0)) {
+            return true;
+        }
+        List<Double> all = Stream.concat(before.stream(), after.stream())
+                .map(fork -> score(fork, change))
+                .toList();
+        double mean = all.stream().mapToDouble(score -> score).average().orElse(0);
+        double squares = all.stream()
+                .mapToDouble(score -> (score - mean) * (score - mean))
+                .sum();
+        double lead =
+                after.stream().mapToDouble(fork -> score(fork, change) - mean).sum();
+        return lead > DEVIATIONS * Math.sqrt(squares * before.size() * after.size() / all.size() / (all.size() - 1));
+    }
+
+    /** A fork on a third level speaks for neither build, unless it is part of a mean. */
+    private static double score(double fork, Count change) {
+        double place = place(fork, change);
+        return change.mean() || Math.abs(place) < 1 ? Math.clamp(place, -1, 1) : 0;
+    }
+
+    /** Returns -0.5 for the old bytes, and 0.5 for the new ones. */
+    private static double place(double fork, Count change) {
+        return (fork - change.before()) / (change.after() - change.before()) - 0.5;
+    }
+}
