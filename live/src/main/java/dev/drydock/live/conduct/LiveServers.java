@@ -9,6 +9,7 @@ import dev.drydock.live.plan.ProxyPart;
 import dev.drydock.live.plan.ServerPart;
 import dev.drydock.sim.fault.NodeMeans;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
@@ -33,6 +34,9 @@ final class LiveServers implements ServerMeans {
     private final Runnable readCounters;
     /** Conditions of the servers that faults have changed. */
     private final SortedMap<Integer, Condition> conditions = new TreeMap<>();
+
+    /** A drain takes a server off the list, and only one that runs puts itself back. */
+    private final BitSet unlisted = new BitSet();
 
     /** By server: the effects of its current faults that have reached it. */
     private final Map<String, Set<ServerState>> reached = new ConcurrentHashMap<>();
@@ -69,6 +73,7 @@ final class LiveServers implements ServerMeans {
         int[] before = listed();
         Map<Integer, Condition> previous = Map.copyOf(conditions);
         conditions.putAll(changed);
+        changed.forEach((server, now) -> unlisted.set(server, now.drained() || (now.down() && unlisted.get(server))));
         int[] listed = listed();
         if (!Arrays.equals(listed, before)) {
             processes.inParallel(
@@ -101,8 +106,7 @@ final class LiveServers implements ServerMeans {
     /** Returns the numbers of the servers that balancers may choose. */
     private int[] listed() {
         return IntStream.range(0, servers.size())
-                .filter(server ->
-                        !conditions.getOrDefault(server, Condition.WELL).drained())
+                .filter(server -> !unlisted.get(server))
                 .toArray();
     }
 

@@ -122,6 +122,8 @@ class FaultTwinsTest {
                     - { at: 16s, for: 3s, pause: s1 }
                     - { at: 17s, for: 1s, crash: s1 }
                     - { at: 20s, for: 1s, crash: s1, silent: true }
+                    - { at: 22s, for: 2s, drain: s1 }
+                    - { at: 23s, for: 2s, crash: s1 }
             """;
 
     private final HttpClient http =
@@ -216,11 +218,11 @@ class FaultTwinsTest {
     @Test
     @Tag("process")
     void servers() throws Exception {
-        TrialSpec spec = LiveTrialPlans.lasting("22s", SERVICE);
+        TrialSpec spec = LiveTrialPlans.lasting("26s", SERVICE);
         TrialRecord twin = Trials.run(spec, 1, 1).record();
         try (ProcessFleet fleet = new LocalFleet(List.of(), note -> {});
                 SteppedRun run = start(fleet, spec)) {
-            for (int step = 0; step < 22; step++) {
+            for (int step = 0; step < 26; step++) {
                 long until = step * SECOND + SECOND / 2;
                 run.advanceTo(until);
                 Ended expected = simulatedRequests(step);
