@@ -158,7 +158,7 @@ final class ServiceOutcome {
 
     private void mark() {
         double busy = counts.sum(this::isServer, CounterReading.BUSY, now);
-        long openings = Math.round(counts.sum(this::isBalancer, CounterReading.BREAKER_OPENINGS, now));
+        long openings = events(CounterReading.BREAKER_OPENINGS, now);
         if (now == window.endNanos()) {
             stats.markEnd(now);
             calls.markEnd(busy, openings);
@@ -198,7 +198,8 @@ final class ServiceOutcome {
             busyness.imbalance().ifPresent(value -> measures.put(prefix + Measures.IMBALANCE, value));
         }
         if (counts.knows(this::isBalancer, CounterReading.EJECTIONS)) {
-            measures.put(prefix + Measures.EJECTIONS, growth(this::isBalancer, CounterReading.EJECTIONS));
+            measures.put(prefix + Measures.EJECTIONS, (double) (events(CounterReading.EJECTIONS, window.endNanos())
+                    - events(CounterReading.EJECTIONS, window.warmupNanos())));
         }
         if (counts.knows(this::isBalancer, CounterReading.PANIC)) {
             double panic = growth(this::isBalancer, CounterReading.PANIC);
@@ -272,6 +273,11 @@ final class ServiceOutcome {
     /** Returns the increase of a counter between the end of the warm-up and the end of the load. */
     private double growth(Predicate<String> processes, String counter) {
         return counts.sum(processes, counter, window.endNanos()) - counts.sum(processes, counter, window.warmupNanos());
+    }
+
+    /** Returns how many events the balancers had counted at a time: a whole number, also between two readings. */
+    private long events(String counter, long time) {
+        return Math.round(counts.sum(this::isBalancer, counter, time));
     }
 
     private boolean isServer(String process) {

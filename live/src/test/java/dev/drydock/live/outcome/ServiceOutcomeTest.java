@@ -89,6 +89,15 @@ class ServiceOutcomeTest {
         assertThat(measures(service("api", requests(Ended.OK, at -> at)))).containsEntry(Measures.WASTED_WORK, 0.5);
     }
 
+    @ParameterizedTest
+    @CsvSource({CounterReading.EJECTIONS, CounterReading.BREAKER_OPENINGS})
+    void eventsAreCountedWholeAlthoughTheLastReadingIsLate(String name) {
+        reads(END - 1_000, "api-b1", Map.of(name, 0L));
+        reads(END + 20, "api-b1", Map.of(name, 1L));
+
+        assertThat(measures(service("api", requests(Ended.OK, at -> at)))).containsEntry(name, 1.0);
+    }
+
     @Test
     void aStopFailsNoRequest() {
         List<Request> stopped = requests(Ended.OK, at -> at + 1_000).stream()

@@ -94,13 +94,22 @@ class MeasureTwinsTest {
             double nearest = Math.clamp(value, Collections.min(twins), Collections.max(twins));
             // Only a simulation also calculates an overload, which may be too small to show in so short a trial.
             boolean unseen = live.measure().plainName().equals(Measures.OVERLOADED) && value == 0;
-            if (Math.abs(value - nearest) > slack(live.measure(), value)
+            boolean split = !isWhole(value) && isCounted(live.measure());
+            if ((split || Math.abs(value - nearest) > slack(live.measure(), value))
                     && !unseen
                     && !OF_THIS_MACHINE.matcher(name).find()) {
                 apart.put(name, value + " live, nearest simulated " + nearest);
             }
         }
         return apart;
+    }
+
+    private static boolean isWhole(double value) {
+        return value == Math.rint(value);
+    }
+
+    private static boolean isCounted(Measure measure) {
+        return measure.about().matches("Number of (?!.*( per |mean)).*");
     }
 
     /** Real processes add a few milliseconds to each step, and a handful of requests at the edge of a fault end differently. */
