@@ -13,9 +13,6 @@ final class MissingParts {
         if (data.operations().filter(List::isEmpty).isPresent()) {
             missing.add("no client ever began an operation");
         }
-        data.services().stream()
-                .filter(service -> service.requests().isEmpty())
-                .forEach(service -> missing.add("no request ever came to " + service.service()));
         missing.addAll(data.missing());
         return missing;
     }

@@ -328,7 +328,10 @@ final class LiveTrialPlan {
     private List<String> missing(RunResults collected) {
         return lastedNanos(collected) < measure().durationNanos()
                 ? List.of("the load was stopped before its end")
-                : collected.missing();
+                : Stream.concat(
+                                services.stream().flatMap(service -> service.missing(collected).stream()),
+                                collected.missing().stream())
+                        .toList();
     }
 
     /** Returns true if all keys are to be read back after a crash. A stale read could not show that a write was lost. */

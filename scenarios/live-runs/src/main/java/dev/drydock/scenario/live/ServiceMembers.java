@@ -23,6 +23,7 @@ import dev.drydock.live.plan.RegistryLink;
 import dev.drydock.live.plan.ServerPart;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.balance.Policy.Hears;
+import dev.drydock.record.course.Completeness;
 import dev.drydock.record.course.Window;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.measure.MeasureSpec;
@@ -383,6 +384,19 @@ final class ServiceMembers {
             collected.unserved().forEach(replay::add);
             return replay.measure(spec.name());
         });
+    }
+
+    /** Describes its traffic if that never came or stopped. */
+    Optional<String> missing(RunResults collected) {
+        return load.map(clients -> clients.requests(collected.results().get(loadName())))
+                .flatMap(requests -> Completeness.ofTraffic(
+                        spec.name(),
+                        spec.traffic().orElseThrow().clients(),
+                        requests.size(),
+                        requests.stream()
+                                .filter(request -> request.endedNanos() == Long.MAX_VALUE)
+                                .mapToLong(TrialData.Request::arrivedNanos),
+                        measure.durationNanos()));
     }
 
     TrialData.Served served(RunResults collected, ClientReports reports) {

@@ -9,6 +9,9 @@ import dev.drydock.record.Verdict;
 import dev.drydock.record.Violation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Optional;
+import java.util.stream.LongStream;
 
 /**
  * Checks that everything planned in a scenario happened in a trial: workloads started, requests arrived, faults hit
@@ -63,6 +66,29 @@ public final class Completeness {
                 .map(ending -> Verdict.notChecked(NAME, ending.reason() + "; a longer duration would decide it"))
                 .orElseGet(() -> verdict(wrong))
                 .withEndings(endings);
+    }
+
+    /**
+     * Describes traffic of a service that never came or stopped. A client of a closed loop that is never answered sends nothing
+     * more. Shares of requests hide that, because it loses only one. Clients that get stuck in the last tenth of the load are ignored.
+     *
+     * @param clients of its closed loop; 0 in an open loop
+     * @param requests number of those that arrived
+     * @param unanswered when those arrived that never ended
+     */
+    public static Optional<String> ofTraffic(
+            String service, int clients, long requests, LongStream unanswered, long endNanos) {
+        if (requests == 0) {
+            return Optional.of("no request ever came to " + service);
+        }
+        LongSummaryStatistics stuck =
+                unanswered.filter(arrived -> arrived < endNanos - endNanos / 10).summaryStatistics();
+        return clients == 0 || stuck.getCount() == 0
+                ? Optional.empty()
+                : Optional.of(Math.min(stuck.getCount(), clients) + " of " + clients + " clients of " + service
+                        + " got no answer and sent nothing more, the first from "
+                        + TimeText.seconds(stuck.getMin() / 1_000_000 * 1_000_000)
+                        + " on; a caller.timeout would free them");
     }
 
     /** Describes an event that is planned for a time after the end of the trial. */

@@ -1,7 +1,6 @@
 package dev.drydock.sim.service;
 
 import dev.drydock.engine.balance.ServiceWitness;
-import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.Ending;
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.Measure;
@@ -11,6 +10,7 @@ import dev.drydock.record.ServerLoad;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.course.CallStats;
+import dev.drydock.record.course.Completeness;
 import dev.drydock.record.course.ConnectionStats;
 import dev.drydock.record.course.ListStats;
 import dev.drydock.record.course.QueueMeasures;
@@ -34,7 +34,6 @@ import dev.drydock.sim.service.server.SimServers;
 import dev.drydock.sim.service.spec.MessageRoutes;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.spec.ServicesSpec;
-import dev.drydock.sim.service.spec.TrafficSpec;
 import dev.drydock.sim.service.traffic.ServiceTraffic;
 import dev.drydock.sim.trace.Tracing;
 import dev.drydock.sim.workload.ArrivalSpec;
@@ -42,7 +41,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -356,36 +354,19 @@ public final class Services implements Part, EndState, Explaining {
     public List<String> missing() {
         List<String> missing = new ArrayList<>();
         for (Service service : services) {
-            if (service.spec.traffic().isPresent() && service.stats.begun() == 0) {
-                missing.add("no request ever came to " + service.spec.name());
-            }
-            stuckClients(service).ifPresent(missing::add);
+            service.spec
+                    .traffic()
+                    .flatMap(given -> Completeness.ofTraffic(
+                            service.spec.name(),
+                            given.clients(),
+                            service.stats.begun(),
+                            service.bookkeeping().arrivals(),
+                            spec.measure().durationNanos()))
+                    .ifPresent(missing::add);
         }
         faults.forEach(each -> missing.addAll(each.tooLate()));
         queues().forEach(queue -> missing.addAll(queue.outages().tooLate()));
         return missing;
-    }
-
-    /**
-     * A client of a closed loop that is never answered sends nothing more. Shares of requests hide that, because it loses
-     * only one. Clients that get stuck in the last tenth of the load are ignored.
-     */
-    private Optional<String> stuckClients(Service service) {
-        if (!(service.spec.traffic().map(TrafficSpec::arrivals).orElse(null) instanceof ArrivalSpec.Closed loop)) {
-            return Optional.empty();
-        }
-        long end = spec.measure().durationNanos();
-        LongSummaryStatistics stuck = service.bookkeeping()
-                .arrivals()
-                .filter(arrived -> arrived < end - end / 10)
-                .summaryStatistics();
-        return stuck.getCount() == 0
-                ? Optional.empty()
-                : Optional.of(Math.min(stuck.getCount(), loop.clients()) + " of " + loop.clients() + " clients of "
-                        + service.spec.name()
-                        + " got no answer and sent nothing more, the first from "
-                        + TimeText.seconds(stuck.getMin() / 1_000_000 * 1_000_000)
-                        + " on; a caller.timeout would free them");
     }
 
     /** Returns the verdicts on the laws of queues, on conservation and on Little's law. */

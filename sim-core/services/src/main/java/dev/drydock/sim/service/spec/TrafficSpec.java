@@ -64,6 +64,11 @@ public record TrafficSpec(
         return arrivals instanceof ArrivalSpec.Trace trace && !trace.workNanos().isEmpty();
     }
 
+    /** Returns the number of clients of a closed loop; 0 in an open loop. */
+    public int clients() {
+        return arrivals instanceof ArrivalSpec.Closed loop ? loop.clients() : 0;
+    }
+
     /** Returns the rate before it is scaled; empty if unknown. */
     public Optional<Double> perSecond() {
         return arrivals.meanPerSecond();

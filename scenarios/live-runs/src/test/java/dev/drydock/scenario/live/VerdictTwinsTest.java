@@ -1,0 +1,88 @@
+package dev.drydock.scenario.live;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drydock.live.fleet.local.LocalFleet;
+import dev.drydock.record.Checks;
+import dev.drydock.record.RunRecord;
+import dev.drydock.record.Verdict;
+import dev.drydock.record.files.MonitorFiles;
+import dev.drydock.record.files.RunFolder;
+import dev.drydock.scenario.run.Runner;
+import dev.drydock.scenario.run.ScenarioRun;
+import dev.drydock.scenario.text.ScenarioText;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The checks of a live trial end as those of its simulated twin, in scenarios whose outcome does not depend on timing. */
+@Tag("process")
+class VerdictTwinsTest {
+    @TempDir
+    Path folder;
+
+    /** Every request times out before its work is done, so no call is made. */
+    @Test
+    void aServiceThatIsOnlyCalledNeedsNoRequest() {
+        assertTwins("""
+                duration: 3s
+                services:
+                  api:
+                    traffic: { arrivals: { constant: 1/s } }
+                    work: 1s
+                    servers: { speed: 0.001 }
+                    balancer: { policy: random }
+                    caller: { timeout: 100ms }
+                    calls: [{ service: db }]
+                  db: { work: 1ms, balancer: { policy: random } }
+                """, Verdict.Status.HELD);
+    }
+
+    @Test
+    @Tag("long")
+    void clientsThatWaitForeverLeaveTheTrialIncomplete() {
+        assertTwins("""
+                duration: 5s
+                services:
+                  api:
+                    traffic: { arrivals: { closed: { clients: 2, think: 10ms } } }
+                    work: 5ms
+                    servers: { faults: [{ at: 1s, for: 2s, blackHole: s1 }] }
+                    balancer: { policy: random }
+                """, Verdict.Status.BROKEN);
+    }
+
+    private void assertTwins(String text, Verdict.Status complete) {
+        Map<String, Verdict.Status> simulated =
+                checks(scenario(text).withTrials(List.of(1)).run());
+
+        assertThat(checks(live(text)))
+                .containsEntry(Checks.COMPLETE, complete)
+                .allSatisfy((name, status) -> assertThat(simulated).containsEntry(name, status));
+    }
+
+    private static Map<String, Verdict.Status> checks(RunRecord run) {
+        return run.variants().getFirst().trials().getFirst().verdicts().stream()
+                .collect(Collectors.toMap(Verdict::name, Verdict::status));
+    }
+
+    private static ScenarioRun scenario(String text) {
+        return ScenarioRun.of(new ScenarioText("test", "scenario: a test\nmeasure: { warmup: 0s }\n" + text));
+    }
+
+    private RunRecord live(String text) {
+        ScenarioRun scenario = scenario(text);
+        try (LiveMonitor monitor =
+                new LiveMonitor(new MonitorFiles(new RunFolder(folder)), scenario, "test", line -> {})) {
+            LiveTrials live = new LiveTrials(
+                    () -> new LocalFleet(List.of(), note -> {}), LiveTrialPlanTest.OPTIONS, monitor, step -> {});
+            Runner runner = scenario.runnerOn(live, 1);
+            runner.run(1);
+            return scenario.record(runner);
+        }
+    }
+}
