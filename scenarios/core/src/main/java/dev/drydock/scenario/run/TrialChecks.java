@@ -152,11 +152,23 @@ final class TrialChecks {
         if (!outcome.history().operations().isEmpty() && !isChecked(outcome)) {
             HistoryResult result = HistoryResult.of(outcome.history());
             List<Verdict> verdicts = new ArrayList<>(record.verdicts());
+            verdicts.replaceAll(each -> restingOn(result.verdict(), each));
             verdicts.add(result.verdict());
             record =
                     record.withVerdicts(verdicts).withConflict(result.conflict().orElse(null));
         }
         return new CheckedTrial(record, outcome.history(), outcome.latencies(), outcome.withUnanswered());
+    }
+
+    /** Only the check of the history shows that the keys which a live run read back had the right values. */
+    private static Verdict restingOn(Verdict history, Verdict verdict) {
+        return verdict.name().equals(Checks.DURABLE)
+                        && verdict.status() == Verdict.Status.HELD
+                        && history.status() != Verdict.Status.HELD
+                ? Verdict.notChecked(
+                        Checks.DURABLE,
+                        "every key was read back, but the history did not pass its check, so writes may be lost")
+                : verdict;
     }
 
     private static boolean isChecked(TrialOutcome outcome) {

@@ -18,6 +18,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The checks of a live trial end as those of its simulated twin, in scenarios whose outcome does not depend on timing. */
 @Tag("process")
@@ -54,6 +56,20 @@ class VerdictTwinsTest {
                     servers: { faults: [{ at: 1s, for: 2s, blackHole: s1 }] }
                     balancer: { policy: random }
                 """, Verdict.Status.BROKEN);
+    }
+
+    /** Only live runs have this check. */
+    @ParameterizedTest
+    @CsvSource({"false, HELD, HELD", "true, BROKEN, UNDECIDED"})
+    void durabilityHoldsOnlyIfNoWriteIsLost(boolean wipe, Verdict.Status linearizable, Verdict.Status durable) {
+        assertThat(checks(live("""
+                duration: 4s
+                nodes: { group: { protocol: raft, count: 1 } }
+                workload: { arrivals: { constant: 10/s }, operations: { write: 100%% }, keys: { uniform: 1000 } }
+                faults: [{ at: 3s, for: 100ms, crash: n1, wipe: %s }]
+                """.formatted(wipe))))
+                .containsEntry(Checks.LINEARIZABLE, linearizable)
+                .containsEntry(Checks.DURABLE, durable);
     }
 
     private void assertTwins(String text, Verdict.Status complete) {
