@@ -34,8 +34,8 @@ final class CallingServers {
                 .collect(Collectors.toSet());
     }
 
-    /** Tells them when the run starts, now and after each restart. */
-    void begin(long start) {
+    /** Tells them when the run starts and how long its load lasts, now and after each restart. */
+    void begin(long start, long durationNanos) {
         processes.inParallel(names, name -> {
             Map<Integer, Integer> byLife = new HashMap<>();
             processes
@@ -45,6 +45,7 @@ final class CallingServers {
                             Callees.START,
                             () -> new Callees.Start(
                                     start,
+                                    durationNanos,
                                     byLife.computeIfAbsent(processes.lives(name), life -> blocks.incrementAndGet())));
         });
     }

@@ -225,7 +225,7 @@ public final class Conductor {
             end.require(this::awaitAll);
             long start = System.nanoTime() + LEAD;
             end.require(() -> begin(plan.members().stream().map(Member::name).toList(), start));
-            end.require(() -> callers.begin(start));
+            end.require(() -> callers.begin(start, plan.window().durationNanos()));
             if (!end.goThrough(() -> runLoad(start))) {
                 if (System.nanoTime() <= start + plan.window().warmupNanos()) {
                     throw new CancellationException(

@@ -98,13 +98,14 @@ final class Connections {
         }
 
         private void sweep(long now) {
-            while (!waiting.isEmpty() && waiting.peek().deadline - now <= 0) {
-                waiting.remove().failed(true);
+            boolean crowded = !waiting.isEmpty();
+            while (!waiting.isEmpty() && waiting.peek().crowdedDeadline() - now <= 0) {
+                waiting.remove().givenUp();
             }
             for (OutgoingRequest exchange : List.copyOf(sent)) {
-                if (exchange.deadline - now <= 0) {
+                if ((crowded ? exchange.crowdedDeadline() : exchange.deadline) - now <= 0) {
                     exchange.call.cancel();
-                    over(exchange, () -> exchange.failed(false));
+                    over(exchange, exchange::givenUp);
                 }
             }
         }

@@ -28,4 +28,14 @@ abstract class OutgoingRequest implements HttpPeer.Listener {
         this.body = body;
         this.deadline = deadline;
     }
+
+    /** Returns its deadline while requests wait for a connection to its address. */
+    long crowdedDeadline() {
+        return deadline;
+    }
+
+    /** Ends it at a deadline. */
+    void givenUp() {
+        failed(call == null);
+    }
 }

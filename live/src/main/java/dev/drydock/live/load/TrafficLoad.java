@@ -75,9 +75,14 @@ public final class TrafficLoad extends Generator {
         Address to = part.balancers().get(balancer);
         HeaderText headers = WorkWire.headers(
                 works(number), script.keys().around(number), script.priorities().around(number));
-        long latest = due.intended() + part.patienceNanos();
         WorkRequest.Sent sent = new WorkRequest.Sent(
-                SplitMix.mix(part.service().hashCode()) + number, balancer, due.intended(), now, latest, false);
+                SplitMix.mix(part.service().hashCode()) + number,
+                balancer,
+                due.intended(),
+                now,
+                part.untilNanos(),
+                part.patienceNanos(),
+                false);
         WorkRequest request = new WorkRequest(loop, sent, headers, how -> end(due, how));
         open.put(sent.id(), request);
         loop.connections.send(to, request);

@@ -21,10 +21,11 @@ final class WorkRequest extends OutgoingRequest {
      * What is known of a request when it is sent. Times are since the start of the run.
      *
      * @param id see {@link WorkHeaders#REQUEST}
-     * @param latest when it is given up
+     * @param until the end of the load
+     * @param patience how long it waits after the load; after its arrival if others need its connection
      * @param byServer true if it ends when its balancer answers, because a fault can keep a server from reading that
      */
-    record Sent(long id, int balancer, long intended, long at, long latest, boolean byServer) {}
+    record Sent(long id, int balancer, long intended, long at, long until, long patience, boolean byServer) {}
 
     WorkRequest(LoadLoop loop, Sent sent, HeaderText headers, Consumer<Arrived> then) {
         super(
@@ -32,7 +33,7 @@ final class WorkRequest extends OutgoingRequest {
                 "/work",
                 headers.with(WorkHeaders.REQUEST, sent.id()).with(WorkHeaders.ANNOUNCE, 1),
                 NOTHING,
-                loop.machineTime(sent.latest()));
+                loop.machineTime(Math.max(sent.intended(), sent.until()) + sent.patience()));
         this.loop = loop;
         this.sent = sent;
         this.then = then;
@@ -53,14 +54,20 @@ final class WorkRequest extends OutgoingRequest {
 
     @Override
     public void failed(boolean refused) {
-        long at = Math.max(sent.at(), loop.now());
-        then.accept(
-                at >= sent.latest()
-                        ? unanswered()
-                        : line(
-                                at,
-                                new WorkWire.WorkAnswer(Ended.FAILED, 0, 0, null),
-                                new Symptom(0, null, Symptom.Broken.of(refused))));
+        then.accept(line(
+                Math.max(sent.at(), loop.now()),
+                new WorkWire.WorkAnswer(Ended.FAILED, 0, 0, null),
+                new Symptom(0, null, Symptom.Broken.of(refused))));
+    }
+
+    @Override
+    long crowdedDeadline() {
+        return loop.machineTime(sent.intended() + sent.patience());
+    }
+
+    @Override
+    void givenUp() {
+        then.accept(unanswered());
     }
 
     /** Returns its line if no answer comes. */

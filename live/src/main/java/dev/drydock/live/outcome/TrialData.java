@@ -151,7 +151,7 @@ public record TrialData(
             Optional<String> workload,
             Calls calls,
             Function<DoublePredicate, List<FaultBand>> passing) {
-        /** How long clients wait for an answer. */
+        /** How long clients wait for an answer after the load, and so at least for each. */
         public static final long PATIENCE_NANOS = 30_000_000_000L;
 
         public Served {
@@ -171,7 +171,7 @@ public record TrialData(
      * @param attempts number of attempts sent to servers
      * @param symptom empty if it succeeded
      * @param id by which its calls refer to it
-     * @param patienceNanos how long its client would wait
+     * @param patienceNanos how long its client has waited at least, if it never ended
      */
     public record Request(
             long arrivedNanos,
@@ -212,7 +212,7 @@ public record TrialData(
 
         /** Returns when it ended, or its client stopped waiting. */
         long awaitedUntil() {
-            return Math.min(endedNanos, arrivedNanos + patienceNanos);
+            return endedNanos == Long.MAX_VALUE ? arrivedNanos + patienceNanos : endedNanos;
         }
     }
 

@@ -9,7 +9,7 @@ import java.util.List;
  * @param script its requests
  * @param untilNanos when the last request of a closed loop may begin, since the start of the run
  * @param balancers their addresses, by number
- * @param patienceNanos time after its arrival until an unanswered request is given up; at least 1. The scenario's own
+ * @param patienceNanos time after the load until an unanswered request is given up; at least 1. The scenario's own
  *     time-outs are applied by its balancers
  * @param bounds limits of the generator
  */

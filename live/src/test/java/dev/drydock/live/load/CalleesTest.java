@@ -103,7 +103,9 @@ class CalleesTest {
                 Optional.empty(),
                 calls));
         servers.control(
-                server, Callees.START, Plans.json().writeValueAsString(new Callees.Start(System.nanoTime(), ++blocks)));
+                server,
+                Callees.START,
+                Plans.json().writeValueAsString(new Callees.Start(System.nanoTime(), 0, ++blocks)));
         return server;
     }
 

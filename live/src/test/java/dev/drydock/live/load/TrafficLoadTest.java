@@ -179,6 +179,36 @@ class TrafficLoadTest {
     }
 
     @Test
+    void noRequestIsGivenUpDuringTheLoad() {
+        try (HttpDouble balancer = new HttpDouble(call -> Answer.of(200, "").after(300 * MILLI))) {
+            List<Address> balancers = List.of(balancer.address());
+            LoadResults results =
+                    play(new TrafficPart("api", open(3, 1), HangGuard.NANOS, balancers, MILLI, LoadBounds.DEFAULT));
+
+            assertThat(results.requests())
+                    .hasSize(3)
+                    .allMatch(each -> each.request().ended() == Ended.OK);
+        }
+    }
+
+    @Test
+    void lostRequestsGiveWayWhenConnectionsRunOut() {
+        try (HttpDouble balancer = new HttpDouble(call -> Answer.NOTHING);
+                TrafficLoad load = new TrafficLoad(new TrafficPart(
+                        "api",
+                        open(3, 1),
+                        2 * HangGuard.NANOS,
+                        List.of(balancer.address()),
+                        200 * MILLI,
+                        new LoadBounds(2, 10)))) {
+            load.begin(System.nanoTime());
+            Runs.await(load, progress -> progress.failed() >= 2);
+
+            assertThat(Runs.results(load).heldBack()).isTrue();
+        }
+    }
+
+    @Test
     void requestsInProgressArePartOfTheResult() {
         try (HttpDouble balancer = new HttpDouble(call -> Answer.NOTHING);
                 TrafficLoad load = new TrafficLoad(part(open(3, 1), HangGuard.NANOS, balancer.address()))) {

@@ -33,6 +33,7 @@ import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.random.RandomStreams;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.workload.ArrivalSpec;
+import dev.drydock.sim.workload.WorkloadSpec;
 import dev.drydock.trial.TrialSpec;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -198,11 +199,12 @@ final class LiveTrialPlan {
     }
 
     private long grace() {
-        long ofRequests = TrialData.Served.PATIENCE_NANOS;
-        return spec.cluster()
+        long ofOperations = spec.cluster()
                 .flatMap(ClusterSpec::workload)
-                .map(clients -> Math.max(clients.giveUpNanos() + 2_000_000_000L, services.isEmpty() ? 0 : ofRequests))
-                .orElse(ofRequests);
+                .map(WorkloadSpec::giveUpNanos)
+                .orElse(0L);
+        // Clients give up before the faults are undone.
+        return Math.max(ofOperations, services.isEmpty() ? 0 : TrialData.Served.PATIENCE_NANOS) + 2_000_000_000L;
     }
 
     private MeasureSpec measure() {

@@ -58,6 +58,21 @@ class VerdictTwinsTest {
                 """, Verdict.Status.BROKEN);
     }
 
+    @Test
+    @Tag("long")
+    void requestsAndCallsOutlastALongFault() {
+        assertTwins("""
+                duration: 36s
+                services:
+                  api:
+                    traffic: { arrivals: { closed: { clients: 2, think: 100ms } } }
+                    work: 1ms
+                    balancer: { policy: random }
+                    calls: [{ service: db }]
+                  db: { work: 1ms, servers: { faults: [{ at: 1s, for: 33s, pause: s1 }] }, balancer: { policy: random } }
+                """, Verdict.Status.HELD);
+    }
+
     /** Only live runs have this check. */
     @ParameterizedTest
     @CsvSource({"false, HELD, HELD", "true, BROKEN, UNDECIDED"})
