@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /**
  * Draws scenarios that can run live, with features and faults together. Their times are long enough for the cost of real
- * processes not to matter. No crashed process comes back, because Java takes seconds to start.
+ * processes not to matter. Only a server that acts its crash comes back, because Java takes seconds to start.
  */
 final class DrawnScenarios {
     private final Random random;
@@ -100,12 +100,12 @@ final class DrawnScenarios {
                 first,
                 "work: " + one("80ms..100ms", "{ exponential: 80ms }", "{ exponential: 110ms }"),
                 rarely("workPer: request"),
-                "servers: " + servers(),
+                "servers: " + servers(first.contains("service: db")),
                 "balancer: " + balancer(),
                 "caller: " + caller());
     }
 
-    private String servers() {
+    private String servers(boolean actsCrashes) {
         return map(
                 one(
                         "count: 2, cores: 3",
@@ -127,15 +127,20 @@ final class DrawnScenarios {
                                 "admission: { controlledDelay: { target: 40ms, interval: 300ms } }",
                                 "admission: { lifoAbove: 2 }")),
                 "faults: ["
-                        + Stream.generate(this::fault).limit(random.nextInt(3)).collect(Collectors.joining(", "))
+                        + Stream.generate(() -> fault(actsCrashes))
+                                .limit(random.nextInt(3))
+                                .collect(Collectors.joining(", "))
                         + "]");
     }
 
-    private String fault() {
+    private String fault(boolean actsCrashes) {
         String server = one("s1", "s1", "s2", "all");
         String at = "at: " + one("500ms", "2s", "3s", "4s");
         if (random.nextInt(5) == 0) {
-            return map(at, "crash: " + one("s1", "s2"), rarely("silent: true"));
+            return map(
+                    at,
+                    "crash: " + one("s1", "s2"),
+                    actsCrashes ? one("", "for: 1s", "for: 2s") : rarely("silent: true"));
         }
         return map(
                 at,

@@ -10,6 +10,7 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.record.Verdict;
 import dev.drydock.record.files.MonitorFiles;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.scenario.live.LiveTrials.LiveOptions;
@@ -32,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Each measure of a live trial of a drawn scenario lies among those of its simulated trials. The properties {@code first} and
+ * Each measure and each outcome of a check in a live trial of a drawn scenario lies among those of its simulated trials. The properties {@code first} and
  * {@code count} choose the scenarios.
  */
 @Tag("timed")
@@ -66,14 +67,11 @@ class MeasureTwinsTest {
     @MethodSource("seeds")
     void everyLiveMeasureIsOneThatTheSimulationGives(long seed) {
         String text = DrawnScenarios.of(seed);
-        Map<String, List<Double>> simulated = ScenarioRun.of(new ScenarioText("test", text))
+        VariantRecord simulated = ScenarioRun.of(new ScenarioText("test", text))
                 .withTrials(List.of(SIMULATED_TRIALS))
                 .run()
                 .variants()
-                .getFirst()
-                .summary()
-                .stream()
-                .collect(Collectors.toMap(each -> each.measure().name(), MeasureSummary::samples));
+                .getFirst();
 
         Map<String, String> always = apart(live(text, 1), simulated);
         for (int trial = 2; trial <= LIVE_TRIALS && !always.isEmpty(); trial++) {
@@ -83,8 +81,28 @@ class MeasureTwinsTest {
         assertThat(always).as(text).isEmpty();
     }
 
-    /** Returns the values of the measures that lie outside, by name. */
-    private static Map<String, String> apart(VariantRecord trial, Map<String, List<Double>> simulated) {
+    /** Returns the measures and checks that lie outside, by name. */
+    private static Map<String, String> apart(VariantRecord trial, VariantRecord simulated) {
+        Map<String, String> apart = measuresApart(
+                trial,
+                simulated.summary().stream()
+                        .collect(Collectors.toMap(each -> each.measure().name(), MeasureSummary::samples)));
+        for (Verdict live : trial.trials().getFirst().verdicts()) {
+            List<Verdict.Status> twins = simulated.trials().stream()
+                    .flatMap(each -> each.verdicts().stream())
+                    .filter(each -> each.name().equals(live.name()))
+                    .map(Verdict::status)
+                    .distinct()
+                    .toList();
+            // A check that only live runs have must not fail.
+            if (twins.isEmpty() ? live.status() == Verdict.Status.BROKEN : !twins.contains(live.status())) {
+                apart.put(live.name(), live + " live, simulated " + twins);
+            }
+        }
+        return apart;
+    }
+
+    private static Map<String, String> measuresApart(VariantRecord trial, Map<String, List<Double>> simulated) {
         Map<String, String> apart = new TreeMap<>();
         for (MeasureSummary live : trial.summary()) {
             String name = live.measure().name();
