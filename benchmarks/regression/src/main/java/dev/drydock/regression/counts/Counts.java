@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 
 /**
@@ -54,10 +55,12 @@ public record Counts(SortedMap<String, Double> exact, SortedSet<String> varying,
             all = all.and(new Counts(new TreeMap<>(turn.counts()), new TreeSet<>()), 0);
         }
         SortedMap<String, Double> exact = new TreeMap<>(all.exact);
-        lowest(measured)
-                .ifPresent(turn ->
-                        exact.put(AllocatedBytes.NAME, (double) Math.round(turn.bytes() - ofJmh(turn, longTurns))));
-        return new Counts(exact, all.varying, mean(longTurns));
+        Optional<ProcessTurn> lowest = lowest(measured);
+        double ofJmh = lowest.map(turn -> ofJmh(turn, longTurns) * (double) turn.operations())
+                .orElse(0.0);
+        ToDoubleFunction<ProcessTurn> own = turn -> turn.bytes() - ofJmh / (double) turn.operations();
+        lowest.ifPresent(turn -> exact.put(AllocatedBytes.NAME, (double) Math.round(own.applyAsDouble(turn))));
+        return new Counts(exact, all.varying, mean(longTurns, own));
     }
 
     private static Optional<ProcessTurn> lowest(List<ProcessTurn> turns) {
@@ -79,14 +82,14 @@ public record Counts(SortedMap<String, Double> exact, SortedSet<String> varying,
     }
 
     /** The turns of the warm-up are long, so they show rare costs. The highest is left out, with what happens only once. */
-    private static OptionalDouble mean(List<ProcessTurn> turns) {
+    private static OptionalDouble mean(List<ProcessTurn> turns, ToDoubleFunction<ProcessTurn> bytes) {
         List<ProcessTurn> used = turns.stream()
                 .filter(ProcessTurn::warmup)
                 .skip(1)
                 .sorted(Comparator.comparingDouble(ProcessTurn::bytes).reversed())
                 .skip(1)
                 .toList();
-        double mean = ProcessTurn.mean(used, ProcessTurn::bytes);
+        double mean = ProcessTurn.mean(used, bytes);
         return Double.isFinite(mean) ? OptionalDouble.of(Math.rint(mean)) : OptionalDouble.empty();
     }
 
