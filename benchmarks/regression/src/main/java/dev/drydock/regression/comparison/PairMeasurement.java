@@ -223,8 +223,7 @@ final class PairMeasurement implements Measurement {
 
     /** A single process may have been cold, and a counter with few values may be the same in several by chance. */
     private boolean hasUnconfirmedCounts() {
-        return times.counted() < (isComparable() ? CountMeasurement.PROCESSES : rule.fewest())
-                && isOpen()
+        return times.counted() < (isComparable() ? CountMeasurement.PROCESSES : DecisionRule.DEFAULT_MIN_PAIRS)
                 && !counts.changed().isEmpty();
     }
 
@@ -289,7 +288,7 @@ final class PairMeasurement implements Measurement {
             remarks.add("there was no time for fresh pairs to confirm it");
         }
         if (hasUnconfirmedCounts()) {
-            remarks.add("there was no time for further pairs to confirm the counts");
+            remarks.add("too few pairs to confirm the counts");
         }
         return remarks;
     }

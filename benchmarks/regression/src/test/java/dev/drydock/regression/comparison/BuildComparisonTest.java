@@ -257,8 +257,8 @@ class BuildComparisonTest {
         List<Compared> outcomes = run().stream().map(Compared.class::cast).toList();
 
         assertThat(outcomes).extracting(Compared::hasWorseCounts).containsExactly(false, false, false, true, true);
-        assertThat(outcomes.get(3).reasons()).noneMatch(reason -> reason.contains("no time"));
-        assertThat(outcomes.get(4).reasons()).anyMatch(reason -> reason.contains("no time"));
+        assertThat(outcomes.get(3).reasons()).noneMatch(reason -> reason.contains("too few pairs"));
+        assertThat(outcomes.get(4).reasons()).anyMatch(reason -> reason.contains("too few pairs"));
     }
 
     /** The compiler removes an allocation in few forks. */
