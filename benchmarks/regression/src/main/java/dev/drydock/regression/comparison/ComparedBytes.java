@@ -61,9 +61,9 @@ final class ComparedBytes {
                         bytes.before(),
                         bytes.after(),
                         bytes.mean(),
-                        bytes.overhead(),
+                        isOverhead(bytes),
                         bytes.scatter(),
-                        isChance(bytes),
+                        seemsStep(bytes) && !isOverhead(bytes) && changed().isEmpty(),
                         toSave(bytes),
                         after.isApart(after.ofJmh(), bytes.after()) ? after.ofJmh() : 0));
     }
@@ -82,29 +82,30 @@ final class ComparedBytes {
     }
 
     private boolean isConfirmed(Count bytes) {
+        // Means vary so much that those of a few forks are often apart by chance.
+        boolean enough = !bytes.mean() || after.each().size() >= ForkBytes.LEAD;
         if (saved) {
             // Saved bytes without forks stand for enough that agreed.
             List<Double> old = savedForks.isEmpty() ? Collections.nCopies(ForkBytes.LEAD, before.low()) : savedForks;
-            return new ComparedForks(old, newForks(bytes)).confirm(bytes);
+            return enough && new ComparedForks(old, newForks(bytes)).confirm(bytes);
         }
-        // Means vary so much that those of a few pairs are often apart by chance.
         return new ComparedForks(before.each(), after.each()).confirm(bytes)
-                || (bytes.mean()
-                        && after.each().size() >= ForkBytes.LEAD
-                        && totals.each().confirm(bytes));
+                || (bytes.mean() && enough && totals.each().confirm(bytes));
     }
 
     private List<Double> newForks(Count bytes) {
         return bytes.mean() ? totals.each().after() : after.each();
     }
 
-    /** Returns true if a history would take a difference for a step, although the forks do not confirm it. */
-    private boolean isChance(Count bytes) {
+    private boolean isOverhead(Count bytes) {
+        return bytes.mean() ? seemsStep(bytes) && !hasChanged(bytes) : bytes.overhead();
+    }
+
+    /** Returns true if a history would take a difference for a step, unless it is marked. */
+    private boolean seemsStep(Count bytes) {
         double less = Math.min(bytes.before(), bytes.after());
         double gap = Math.abs(bytes.after() - bytes.before());
-        return after.isApart(gap, less)
-                && (!bytes.mean() || gap > AllocatedBytes.MARGIN_OF_MEANS * less)
-                && !isConfirmed(bytes);
+        return after.isApart(gap, less) && (!bytes.mean() || gap > AllocatedBytes.MARGIN_OF_MEANS * less);
     }
 
     /** A few forks may miss a level, so the latest saved ones are kept until the bytes change. */
@@ -114,15 +115,9 @@ final class ComparedBytes {
                 Stream.concat(kept.stream(), newForks(bytes).stream()).toList();
         List<Double> latest = all.subList(Math.max(0, all.size() - DecisionRule.DEFAULT_MAX_PAIRS), all.size());
         double least = Collections.min(latest);
-        boolean agree = (kept.isEmpty() && after.allAgree()) || !after.isApart(Collections.max(latest) - least, least);
+        boolean agree = (kept.isEmpty() && !bytes.mean() && after.allAgree())
+                || !after.isApart(Collections.max(latest) - least, least);
         return agree ? List.of() : latest;
-    }
-
-    /** Returns true if the bytes of a single process would be a poor baseline for the next comparison. */
-    boolean mayVary() {
-        return estimate()
-                .filter(bytes -> savedMean || bytes.mean() || bytes.scatter() > 0)
-                .isPresent();
     }
 
     /**

@@ -16,7 +16,7 @@ import java.util.SortedMap;
 
 /** Compares the exact counts of one benchmark with saved ones. */
 final class CountMeasurement implements Measurement {
-    /** A change must occur in each of this many processes, otherwise it is considered random. */
+    /** Fewer processes than these may all show a change, or hide one, by chance. */
     static final int PROCESSES = 3;
 
     private final Race race;
@@ -49,9 +49,7 @@ final class CountMeasurement implements Measurement {
 
     @Override
     public boolean isOpen() {
-        return times.counted() == 0
-                || (times.counted() < PROCESSES
-                        && (isSuspect() || counts.bytes().mayVary()))
+        return times.counted() < PROCESSES
                 || (times.counted() < DecisionRule.DEFAULT_MAX_PAIRS
                         && (counts.bytes().isUnsettled() || counts.bytes().isUnclear()));
     }

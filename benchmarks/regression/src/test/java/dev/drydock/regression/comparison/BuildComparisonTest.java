@@ -305,7 +305,9 @@ class BuildComparisonTest {
 
         saved = sinceSaved(saved, false, rarely(unusual, 0), rarely(1000, 0));
 
-        assertThat(saved.getFirst().counts()).containsEntry("bytes", new Count(100, 100, true));
+        assertThat(saved.getFirst().counts().get("bytes"))
+                .extracting(Count::before, Count::after, Count::mean)
+                .containsExactly(100.0, 100.0, true);
     }
 
     /** Each fork draws other input data. */
@@ -618,7 +620,7 @@ class BuildComparisonTest {
                 .containsExactly(BuildVerdict.NOT_CHECKED, BuildVerdict.OTHER_WORK);
         assertThat(counts.unmatched()).extracting(Benchmark::name).containsExactly("c");
         assertThat(((Compared) outcomes.getLast()).changed()).isEqualTo(Map.of("events", new Count(6, 7)));
-        assertThat(race.measured).containsExactly("a", "a", "b", "b", "b");
+        assertThat(race.measured).containsExactly("a", "a", "a", "b", "b", "b");
     }
 
     @Test
