@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Converts the counts of a benchmark to a common scale, on which a change of environment is no step. An older build that
@@ -34,20 +35,38 @@ final class CountLevels implements Levels {
     /**
      * A count on a scale.
      *
-     * @param measured the count from which it was scaled
+     * @param count the result from which it was scaled
      * @param tolerance relative change that may be chance
      * @param index its place on the scale
      * @param baseline the index of the level that it was compared with
      */
     private record Level(
-            String reference,
-            Point point,
-            double measured,
-            double tolerance,
-            boolean mean,
-            int jdk,
-            int index,
-            int baseline) {}
+            String reference, Point point, Count count, double tolerance, int jdk, int index, int baseline) {
+        double measured() {
+            return count.after();
+        }
+
+        /** Returns true if its own comparison has found a change. */
+        boolean hasChanged() {
+            return !count.overhead() && !count.chance() && CountSteps.isStep(count.before(), count.after(), tolerance);
+        }
+
+        /** Returns true if a fork of either has the count of the other, apart from JMH's own bytes. */
+        boolean isLike(Level other) {
+            return jdk == other.jdk && (isVague() || other.isVague()) && (hasForkAt(other) || other.hasForkAt(this));
+        }
+
+        private boolean isVague() {
+            return count.chance() || count.ofJmh() > 0 || !count.forks().isEmpty();
+        }
+
+        private boolean hasForkAt(Level other) {
+            double ofJmh = count.ofJmh() - other.count.ofJmh();
+            return Stream.concat(Stream.of(measured()), count.forks().stream())
+                    .map(fork -> Math.clamp(other.measured(), fork - Math.max(0, ofJmh), fork - Math.min(0, ofJmh)))
+                    .anyMatch(fork -> !CountSteps.isStep(fork, other.measured(), Math.min(tolerance, other.tolerance)));
+        }
+    }
 
     private record Counted(String oldBuild, String newBuild, String at, int jdk, Count count) {}
 
@@ -76,9 +95,19 @@ final class CountLevels implements Levels {
                                         .mapToDouble(each -> each.point.value())
                                         .toArray(),
                                 at -> scale.get(at).tolerance,
-                                at -> scale.get(at).baseline),
-                        false))
+                                at -> scale.get(at).baseline,
+                                (earlier, later, since) -> isAlike(scale.get(earlier), scale.get(later), since)),
+                        IntStream.range(1, scale.size()).anyMatch(at -> mayRise(scale.get(at - 1), scale.get(at)))))
                 .toList();
+    }
+
+    /** A comparison with a build of the current level knows more than the few numbers that were saved. */
+    private static boolean isAlike(Level earlier, Level later, int since) {
+        return !(later.hasChanged() && later.baseline >= since) && earlier.isLike(later);
+    }
+
+    private static boolean mayRise(Level previous, Level next) {
+        return next.count.chance() && next.measured() > next.count.before() && !previous.isLike(next);
     }
 
     /**
@@ -134,14 +163,16 @@ final class CountLevels implements Levels {
         double tolerance = name.equals(AllocatedBytes.NAME) ? AllocatedBytes.margin(benchmark, count) : 0;
         if (!levels.containsKey(result.oldBuild)) {
             Point first = new Point(result.oldBuild, "", count.before());
-            add(new Level(result.oldBuild, first, count.before(), tolerance, count.mean(), result.jdk, 0, 0));
+            Count own =
+                    new Count(count.before(), count.before(), count.mean(), false, 0, false, List.of(), count.ofJmh());
+            add(new Level(result.oldBuild, first, own, tolerance, result.jdk, 0, 0));
         }
         Level old = levels.get(result.oldBuild);
         boolean changed = old.jdk != result.jdk
-                || old.mean != count.mean()
-                || (CountSteps.isStep(old.measured, count.before(), tolerance)
-                        && apart(old.measured, count.before()) >= noise);
-        double before = changed ? count.before() : old.measured;
+                || old.count.mean() != count.mean()
+                || (CountSteps.isStep(old.measured(), count.before(), tolerance)
+                        && apart(old.measured(), count.before()) >= noise);
+        double before = changed ? count.before() : old.measured();
         double drawn = old.point.value();
         // If the environment changed the older build's count, only the ratio is comparable, or near 0 the difference.
         double after = count.overhead() || count.chance() ? before : count.after();
@@ -151,7 +182,7 @@ final class CountLevels implements Levels {
         }
         Point point = new Point(result.newBuild, result.at, Math.max(Math.min(0, count.after()), value));
         int index = scales.get(old.reference).size();
-        add(new Level(old.reference, point, count.after(), tolerance, count.mean(), result.jdk, index, old.index));
+        add(new Level(old.reference, point, count, tolerance, result.jdk, index, old.index));
     }
 
     /** Adds a point. Its build stays on its first scale. */

@@ -39,6 +39,16 @@ final class CountSteps {
      * @param baseline the index of the value from which each was scaled
      */
     static List<Step> of(double[] values, IntToDoubleFunction tolerance, IntUnaryOperator baseline) {
+        return of(values, tolerance, baseline, (earlier, later, since) -> false);
+    }
+
+    /** Tells whether the measurements behind two values rule out a step between them. */
+    interface Alike {
+        /** Takes the indices of both values, and that of the latest step. */
+        boolean test(int earlier, int later, int since);
+    }
+
+    static List<Step> of(double[] values, IntToDoubleFunction tolerance, IntUnaryOperator baseline, Alike alike) {
         List<Step> steps = new ArrayList<>();
         int level = 0;
         for (int i = 1; i < values.length; i++) {
@@ -50,10 +60,11 @@ final class CountSteps {
             } else {
                 chance = Math.max(chance, tolerance.applyAsDouble(level));
             }
-            if (isStep(values[level], values[i], chance)) {
+            if (isStep(values[level], values[i], chance) && !alike.test(level, i, since)) {
                 steps.add(new Step(i, values[level], values[i]));
                 level = i;
-            } else if (isStep(values[i - 1], values[i], Math.max(chance, tolerance.applyAsDouble(i - 1)))) {
+            } else if (isStep(values[i - 1], values[i], Math.max(chance, tolerance.applyAsDouble(i - 1)))
+                    && !alike.test(i - 1, i, since)) {
                 // The previous value was tolerated, but on the other side of the level.
                 steps.add(new Step(i, values[i - 1], values[i]));
                 level = i;
