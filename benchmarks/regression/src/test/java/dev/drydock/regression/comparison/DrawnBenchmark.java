@@ -16,6 +16,8 @@ import java.util.SplittableRandom;
  * @param cold the share of forks that allocate a tenth more throughout; all allocate more in their first turns
  * @param scatter standard deviation of the bytes of forks, as a share
  * @param burst the share of the bytes that is allocated on top, all in one turn
+ * @param burstScatter standard deviation of the bursts of forks, as a share
+ * @param spared the share of forks that the change of bytes does not reach
  * @param hitValues number of values of the counter, of which each fork has one
  * @param timeScatter standard deviation of the times of forks, as a share
  * @param size of the change, as a share; negative for a fall
@@ -30,6 +32,8 @@ record DrawnBenchmark(
         double cold,
         double scatter,
         double burst,
+        double burstScatter,
+        double spared,
         int hitValues,
         double timeScatter,
         Quantity changed,
@@ -73,10 +77,43 @@ record DrawnBenchmark(
                 any(random, 0, 0, 0.1),
                 any(random, 0, 0, 0, 0, 0, 0.001, 0.004, 0.02),
                 any(random, 0, 0, 0, 0, 0, 0, 0, 0.5),
+                0,
+                0,
                 (int) any(random, 1, 1, 1, 2, 5),
                 any(random, 0.005, 0.015),
                 changed,
                 changed == Quantity.NOTHING ? 0 : size * any(random, 1, 1, -1));
+    }
+
+    /** Returns a benchmark whose lowest turns are steady, but whose bursts differ between forks. */
+    static DrawnBenchmark withVaryingBursts(int seed) {
+        return new DrawnBenchmark(seed, 400, 20_000, 1, 0, 0, 0, 0, 1, 0.2, 0, 1, 0.005, Quantity.NOTHING, 0);
+    }
+
+    /** Returns a benchmark with a new object that the compiler still removes in some forks. */
+    static DrawnBenchmark withSparedForks(int seed) {
+        return new DrawnBenchmark(seed, 400, 20_000, 1, 0, 0, 0, 0, 0, 0, 0.17, 1, 0.005, Quantity.BYTES, 0.06);
+    }
+
+    /** Returns the same benchmark with a share of its speed. */
+    DrawnBenchmark atSpeed(double share) {
+        int done = (int) Math.ceil(share * operations);
+        return new DrawnBenchmark(
+                seed,
+                bytes,
+                done,
+                threads,
+                lucky,
+                removed,
+                cold,
+                scatter,
+                burst,
+                burstScatter,
+                spared,
+                hitValues,
+                timeScatter,
+                changed,
+                size);
     }
 
     private static double any(SplittableRandom random, double... values) {
@@ -137,7 +174,9 @@ record DrawnBenchmark(
         }
 
         private List<ProcessTurn> turns(int side, double level, int warmups, int warmupLength, int measured) {
-            double own = bytes * factor(Quantity.BYTES) * level * random.nextGaussian(1, scatter);
+            double change = spared > 0 && random.nextDouble() < spared ? 1 : factor(Quantity.BYTES);
+            double own = bytes * change * level * random.nextGaussian(1, scatter);
+            double bursts = burstScatter > 0 ? burst * random.nextGaussian(1, burstScatter) : burst;
             double hits = Math.rint(100 * factor(Quantity.HITS)) + random.nextInt(hitValues);
             double outlier = random.nextInt(20) == 0 ? 1.12 : 1;
             double slowness = factor(Quantity.TIME) * random.nextGaussian(1, timeScatter) * outlier;
@@ -149,7 +188,7 @@ record DrawnBenchmark(
                 long done = (long) Math.ceil(length * operations / time);
                 double nanos = time * 20e6 / operations;
                 double more =
-                        (i == 0 ? 1 : i == 1 ? 0.05 : 0) + (length > 1 ? burst : i == burstTurn ? TURNS * burst : 0);
+                        (i == 0 ? 1 : i == 1 ? 0.05 : 0) + (length > 1 ? bursts : i == burstTurn ? TURNS * bursts : 0);
                 turns.add(new ProcessTurn(
                         side,
                         i < warmups,

@@ -17,7 +17,6 @@ import dev.drydock.regression.decision.DecisionRule;
 import dev.drydock.regression.history.Curve;
 import dev.drydock.regression.history.ResultHistory;
 import dev.drydock.regression.history.ResultJson;
-import dev.drydock.stats.Steps.Step;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -118,18 +117,91 @@ class GeneratedForksTest {
             expect("two builds", Quantity.BYTES, clear, answer(change, Quantity.BYTES));
             expect("saved counts", Quantity.BYTES, clear, answer(alone, Quantity.BYTES));
             count("same builds", answer(earlier, Quantity.BYTES).isChange());
+            Compared brief = compare(0, 1, drawn.forks(false, 2), drawn.forks(false, 3), DecisionRule.of(0.5, 2));
+            count(
+                    "same builds, two pairs",
+                    brief.hasWorseCounts() && brief.reasons().isEmpty());
             count("next saved counts", answer(again, Quantity.BYTES).isChange());
-            count("history of the same builds", !stepsOfBytes(earlier).isEmpty());
+            count(
+                    "history of the same builds",
+                    !curveOfBytes(List.of(earlier)).steps().isEmpty());
         }
         assertRare();
     }
 
-    private List<Step> stepsOfBytes(Compared only) throws IOException {
-        Path file = Files.writeString(folder.resolve("only.jsonl"), ResultJson.write(only.result()));
+    @Test
+    void savedCountsAllowForForksThatDiffer() {
+        for (int seed = 0; seed < Integer.getInteger("benchmarks", 250); seed++) {
+            for (DrawnBenchmark each :
+                    List.of(DrawnBenchmark.withVaryingBursts(seed), DrawnBenchmark.withSparedForks(seed))) {
+                drawn = each;
+                Compared earlier = compare(0, drawn.forks(false, 2), drawn.forks(false, 3));
+                Answer answer = answer(sinceSaved(earlier, drawn.forks(true, 1)), Quantity.BYTES);
+                count(
+                        "saved counts, " + drawn.changed(),
+                        answer != Answer.UNDECIDED && answer != Answer.of(drawn.size()));
+            }
+        }
+        assertRare();
+    }
+
+    /** Only the first build may change the bytes. The second is slower, so that JMH adds more. */
+    @Test
+    void aHistoryBlamesNoLaterBuild() throws IOException {
+        for (int seed = 0; seed < Integer.getInteger("benchmarks", 250); seed++) {
+            drawn = switch (seed % 5) {
+                case 0 -> DrawnBenchmark.withVaryingBursts(seed);
+                case 1 -> DrawnBenchmark.withTwoLevels(seed);
+                default -> DrawnBenchmark.of(seed);
+            };
+            boolean chain = seed % 2 == 0;
+            List<Compared> results = new ArrayList<>();
+            DrawnBenchmark old = drawn;
+            for (int build = 1; build <= 3; build++) {
+                DrawnBenchmark now = drawn.atSpeed(build == 2 ? 0.8 : 1);
+                results.add(compare(
+                        chain ? build - 1 : 0,
+                        build,
+                        old.forks(chain && build > 1, build),
+                        now.forks(true, 4 + build)));
+                old = chain ? now : old;
+            }
+            Curve curve = curveOfBytes(results);
+            if (drawn.isClear(Quantity.BYTES) || drawn.changed() != Quantity.BYTES) {
+                for (int build : List.of(2, 3)) {
+                    count("history, chain " + chain, curve.steps().stream().anyMatch(step -> step.at() == build));
+                }
+            }
+        }
+        assertRare();
+    }
+
+    /** A few pairs often cannot confirm a rise. */
+    @Test
+    void aHistoryShowsARiseOrSaysThatItHasTooFewResults() throws IOException {
+        for (int seed = 0; seed < Integer.getInteger("benchmarks", 250); seed++) {
+            drawn = DrawnBenchmark.of(seed);
+            if (drawn.isClear(Quantity.BYTES) && drawn.size() > 0) {
+                Compared change = compare(0, 1, drawn.forks(false, 0), drawn.forks(true, 1), DecisionRule.of(0.5, 6));
+                Curve curve = curveOfBytes(List.of(change));
+                count(
+                        "few pairs",
+                        answer(change, Quantity.BYTES) != Answer.SAME
+                                && curve.steps().isEmpty()
+                                && !curve.unsettled());
+            }
+        }
+        assertRare();
+    }
+
+    private Curve curveOfBytes(List<Compared> results) throws IOException {
+        Path file = Files.write(
+                folder.resolve("bytes.jsonl"),
+                results.stream().map(each -> ResultJson.write(each.result())).toList());
         return ResultHistory.read(file, 0.03, any -> true).curves().stream()
                 .filter(curve -> curve.quantity().equals(AllocatedBytes.NAME))
-                .flatMap(curve -> curve.steps().stream())
-                .toList();
+                .findFirst()
+                .orElseThrow();
     }
 
     private void assertRare() {
@@ -249,6 +321,11 @@ class GeneratedForksTest {
                 expect("accepted counts", quantity, drawn.isClear(quantity), answer);
             }
         }
+        if (drawn.hasSteadyBytes()) {
+            count(
+                    "accepted counts, fail on a slower machine",
+                    check(file, drawn.atSpeed(0.2).forks(false, 4), false) instanceof CountFinding.Changed);
+        }
         count(
                 "accepted counts, fail after --accept",
                 check(accept(file, drawn.forks(true, 2)), drawn.forks(true, 3), false) instanceof CountFinding.Changed);
@@ -285,26 +362,33 @@ class GeneratedForksTest {
     }
 
     private static Compared compare(int parent, Forks old, Forks now) {
+        // Only the times of the change are judged. The others get a wide margin, which saves pairs.
+        double margin = parent == 1 ? DecisionRule.DEFAULT_MARGIN : 0.5;
+        return compare(parent, parent + 1, old, now, DecisionRule.of(margin, DecisionRule.DEFAULT_MAX_PAIRS));
+    }
+
+    private static Compared compare(int baseline, int build, Forks old, Forks now) {
+        return compare(baseline, build, old, now, DecisionRule.of(0.5, DecisionRule.DEFAULT_MAX_PAIRS));
+    }
+
+    private static Compared compare(int baseline, int build, Forks old, Forks now, DecisionRule rule) {
         GivenRace race = new GivenRace().with(BENCHMARK.name(), () -> {
             List<List<ProcessTurn>> sides = List.of(old.optimized(0), now.optimized(1));
             return IntStream.range(0, 2 * sides.getFirst().size())
                     .mapToObj(i -> sides.get(i % 2).get(i / 2))
                     .toList();
         });
-        // Only the times of the change are judged. The others get a wide margin, which saves pairs.
-        DecisionRule rule =
-                DecisionRule.of(parent == 1 ? DecisionRule.DEFAULT_MARGIN : 0.5, DecisionRule.DEFAULT_MAX_PAIRS);
-        return only(new BuildComparison(race, Shard.ALL, rule, origin(parent), any -> List.of()));
+        return only(new BuildComparison(race, Shard.ALL, rule, origin(baseline, build), any -> List.of()));
     }
 
     private static Compared sinceSaved(Compared saved, Forks now) {
         ComparedBenchmark read = ResultJson.read(ResultJson.write(saved.result()));
         GivenRace race = new GivenRace().with(BENCHMARK.name(), () -> now.optimized(0));
-        return only(new BuildComparison(race, Shard.ALL, List.of(read), origin(1)));
+        return only(new BuildComparison(race, Shard.ALL, List.of(read), origin(1, 2)));
     }
 
-    private static ComparisonOrigin origin(int parent) {
-        return new ComparisonOrigin("c" + parent, "c" + (parent + 1), "JDK " + JDK, "");
+    private static ComparisonOrigin origin(int baseline, int build) {
+        return new ComparisonOrigin("c" + baseline, "c" + build, "JDK " + JDK, "");
     }
 
     private static Compared only(BuildComparison comparison) {
