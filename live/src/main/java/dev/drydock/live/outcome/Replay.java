@@ -72,6 +72,9 @@ final class Replay {
         leadership.expectLeaderAmong(data.layout().leaders());
         this.operations = data.operations()
                 .map(all -> new OperationStats(data.window(), data.layout().clientPlaces()));
+        if (data.layout().running()) {
+            operations.ifPresent(OperationStats::markRunning);
+        }
         Optional<TrialData.Patience> patience = data.layout().patience().filter(any -> operations.isPresent());
         this.layout = new LiveLayout(nodes, () -> members, data.layout().learners());
         this.condition = new GroupCondition(

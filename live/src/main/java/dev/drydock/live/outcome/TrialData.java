@@ -75,6 +75,7 @@ public record TrialData(
      * @param realNodes true if the nodes are those of a real system
      * @param patience needed for the causes of operations
      * @param learners the nodes that begin without a vote
+     * @param running true if the group is at work when the load begins, so that the first wait is not that of a cold start
      */
     public record Layout(
             List<String> clientPlaces,
@@ -82,15 +83,16 @@ public record TrialData(
             boolean closedLoop,
             boolean realNodes,
             Optional<Patience> patience,
-            List<NodeId> learners) {
-        /** Creates a layout without learners. */
+            List<NodeId> learners,
+            boolean running) {
+        /** Creates the layout of a cold start without learners. */
         public Layout(
                 List<String> clientPlaces,
                 List<NodeId> leaders,
                 boolean closedLoop,
                 boolean realNodes,
                 Optional<Patience> patience) {
-            this(clientPlaces, leaders, closedLoop, realNodes, patience, List.of());
+            this(clientPlaces, leaders, closedLoop, realNodes, patience, List.of(), false);
         }
 
         /** Creates a layout whose operations get no causes. */

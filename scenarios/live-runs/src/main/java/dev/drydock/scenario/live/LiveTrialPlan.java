@@ -321,7 +321,8 @@ final class LiveTrialPlan {
                                                 load.timeoutNanos(),
                                                 load.giveUpNanos(),
                                                 cluster.group().protocol().tuning())),
-                                cluster.group().protocol().learners()))
+                                cluster.group().protocol().learners(),
+                                measure.startsRunning() || registry.isPresent() || store.isPresent()))
                         .orElse(TrialData.Layout.NONE),
                 collected.tenants());
     }

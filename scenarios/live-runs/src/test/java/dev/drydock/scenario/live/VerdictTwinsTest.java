@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The checks of a live trial end as those of its simulated twin, in scenarios whose outcome does not depend on timing. */
+/** The checks and expectations of a live trial end as those of its simulated twin, in scenarios whose outcome does not depend on timing. */
 @Tag("process")
 class VerdictTwinsTest {
     @TempDir
@@ -73,6 +73,18 @@ class VerdictTwinsTest {
                 """, Verdict.Status.HELD);
     }
 
+    @Test
+    void aRunningGroupHasOutagesBeforeItsFirstAnswer() {
+        assertTwins("""
+                duration: 6s
+                measure: { warmup: 0s, start: running }
+                nodes: { group: { protocol: raft, count: 1 } }
+                workload: { arrivals: { trace: { times: [2s, 5.5s, 5.9s] } } }
+                faults: [{ at: 0s, for: 5s, pause: n1 }]
+                expect: [outage > 2.5s, unavailability > 4s]
+                """, Verdict.Status.HELD);
+    }
+
     /** Only live runs have this check. */
     @ParameterizedTest
     @CsvSource({"false, HELD, HELD", "true, BROKEN, UNDECIDED"})
@@ -88,12 +100,17 @@ class VerdictTwinsTest {
     }
 
     private void assertTwins(String text, Verdict.Status complete) {
-        Map<String, Verdict.Status> simulated =
-                checks(scenario(text).withTrials(List.of(1)).run());
+        RunRecord simulated = scenario(text).withTrials(List.of(1)).run();
+        RunRecord live = live(text);
 
-        assertThat(checks(live(text)))
-                .containsEntry(Checks.COMPLETE, complete)
-                .allSatisfy((name, status) -> assertThat(simulated).containsEntry(name, status));
+        assertThat(checks(live)).containsEntry(Checks.COMPLETE, complete).allSatisfy((name, status) -> {
+            if (!name.equals(Checks.DURABLE)) {
+                assertThat(checks(simulated)).containsEntry(name, status);
+            }
+        });
+        assertThat(List.of(simulated, live))
+                .flatMap(run -> run.variants().getFirst().expectations())
+                .allSatisfy(each -> assertThat(each.status()).as("%s", each).isEqualTo(Verdict.Status.HELD));
     }
 
     private static Map<String, Verdict.Status> checks(RunRecord run) {
@@ -102,7 +119,8 @@ class VerdictTwinsTest {
     }
 
     private static ScenarioRun scenario(String text) {
-        return ScenarioRun.of(new ScenarioText("test", "scenario: a test\nmeasure: { warmup: 0s }\n" + text));
+        String measure = text.contains("measure:") ? "" : "measure: { warmup: 0s }\n";
+        return ScenarioRun.of(new ScenarioText("test", "scenario: a test\n" + measure + text));
     }
 
     private RunRecord live(String text) {
