@@ -159,7 +159,7 @@ final class Replay {
 
     /** Returns the verdict on progress; empty without clients. */
     Optional<Verdict> progress(long end) {
-        if (ClientProgress.hasHalted(condition, ownHalts::containsKey)) {
+        if (hasHalted()) {
             return operations.map(any -> ClientProgress.halted(
                     nodes.get(ownHalts.firstKey()), ownHalts.firstEntry().getValue()));
         }
@@ -180,8 +180,16 @@ final class Replay {
         boolean answers = operations
                 .filter(each -> GroupEnding.answers(each, lastDisturbance, now))
                 .isPresent();
-        return new GroupEnding(members.size(), running, 2 * running > members.size(), answers, recovering)
-                .ending("", false);
+        GroupEnding group = new GroupEnding(members.size(), running, 2 * running > members.size(), answers, recovering);
+        return ownHalts.entrySet().stream()
+                .filter(halt -> layout.isMember(halt.getKey()))
+                .findFirst()
+                .map(halt -> group.afterHalt("the group", nodes.get(halt.getKey()), halt.getValue(), hasHalted()))
+                .orElseGet(() -> group.ending("", false));
+    }
+
+    private boolean hasHalted() {
+        return ClientProgress.hasHalted(condition, ownHalts::containsKey);
     }
 
     private void onProcessEvent(long now, LiveEvent event) {

@@ -135,6 +135,14 @@ class LiveCausesTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"HALTED, HELD", "HALTED_ITSELF, BROKEN"})
+    void onlyADiskExcusesTheHaltOfAMinority(LiveEvent.What halt, Verdict.Status complete) {
+        events.add(new LiveEvent(BEGAN + 1_000 * MILLI, "n3", halt, "why", 0));
+
+        assertThat(answeringUntil(20_000).verdicts().getLast().status()).isEqualTo(complete);
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "REMARK, nothing, 1000, 1",
         "FAULT, slow disk n1, 1000, 1",

@@ -55,12 +55,11 @@ final class ClusterEnding {
         Optional<SimNode<?, ?>> halted =
                 members.stream().filter(node -> node.ownHalt().isPresent()).findFirst();
         if (halted.isPresent()) {
-            // If that costs the majority, the check of progress fails the run.
-            return group.ending(
+            return group.afterHalt(
                     who,
-                    cluster.store.name(shard, halted.get()) + " halted although no disk had a fault: "
-                            + halted.get().ownHalt().orElseThrow(),
-                    cluster.haltedForNothing().isEmpty());
+                    cluster.store.name(shard, halted.get()),
+                    halted.get().ownHalt().orElseThrow(),
+                    cluster.haltedForNothing().isPresent());
         }
         return cluster.containers == null
                 ? group.ending(who, "", false)

@@ -34,6 +34,15 @@ public record GroupEnding(int members, int connected, boolean hasMajority, boole
         return ending("the group", reason, lost);
     }
 
+    /**
+     * Returns the ending of a group with a member that halted although no disk had a fault.
+     *
+     * @param stopsGroup true if that costs the majority, so that the check of progress fails the run instead
+     */
+    public Optional<Ending> afterHalt(String who, String member, String reason, boolean stopsGroup) {
+        return ending(who, member + " halted although no disk had a fault: " + reason, !stopsGroup);
+    }
+
     /** Returns the ending of a group with this name, such as {@code shard 7}. */
     public Optional<Ending> ending(String who, String reason, boolean lost) {
         if (connected >= members) {
