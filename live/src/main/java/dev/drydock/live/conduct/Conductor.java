@@ -279,6 +279,7 @@ public final class Conductor {
             operator.ifPresent(one -> one.missing().forEach(logbook::addMissing));
             counting.read();
             awaitLoad(world, window.durationNanos() + window.graceNanos());
+            logbook.log(What.HEALING, "-", "");
             plan.serverFaults().values().forEach(FaultSchedule::heal);
             plan.group().ifPresent(group -> group.faults().heal());
             processes.inParallel(underLoad(), processes.health()::checkAnswers);

@@ -38,6 +38,8 @@ public record ControllerAction(long nanos, What what, String subject, String tex
         CONDITION,
         /** The load ended during a restart of a node, or during a fault of the group that would have ended later. */
         RECOVERING,
+        /** The trial is over. The faults that it has left are undone next, which is no part of it. */
+        HEALING,
         /** The operator sent a request. */
         ASKED,
         /** The operator's request was carried out. */

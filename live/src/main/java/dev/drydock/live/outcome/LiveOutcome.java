@@ -228,7 +228,7 @@ public final class LiveOutcome {
 
     private List<Verdict> verdicts(List<Ending> endings) {
         List<Verdict> verdicts = new ArrayList<>();
-        replay.progress(window.endNanos()).ifPresent(verdicts::add);
+        replay.progress().ifPresent(verdicts::add);
         List<String> missing = new ArrayList<>(MissingParts.in(data));
         replay.leadership.missing().ifPresent(missing::add);
         verdicts.add(Completeness.verdict(missing, endings));

@@ -33,6 +33,7 @@ final class Replay {
     private final DisplayNames names;
     private final GroupCosts costs;
     private final long beganNanos;
+    private final long endNanos;
     /** When the first node started, or the trial began if that was earlier. */
     private final long bootNanos;
 
@@ -47,6 +48,9 @@ final class Replay {
     private final List<OpenFault> faults = new ArrayList<>();
     /** The reasons of the nodes that have halted although no disk had a fault. */
     private final NavigableMap<Integer, String> ownHalts = new TreeMap<>();
+
+    /** The verdict on progress, once the controller has begun to undo faults ahead of their time. */
+    private Optional<Verdict> beforeHealing = Optional.empty();
 
     private List<String> members;
     private long lastDisturbance = -1;
@@ -64,6 +68,7 @@ final class Replay {
         this.names = new DisplayNames(data);
         this.costs = costs;
         this.beganNanos = data.beganNanos();
+        this.endNanos = data.window().endNanos();
         this.bootNanos = data.events().stream()
                 .filter(event -> event.what() == LiveEvent.What.STARTED && nodes.contains(event.process()))
                 .mapToLong(LiveEvent::nanos)
@@ -158,7 +163,11 @@ final class Replay {
     }
 
     /** Returns the verdict on progress; empty without clients. */
-    Optional<Verdict> progress(long end) {
+    Optional<Verdict> progress() {
+        return beforeHealing.or(this::judgeProgress);
+    }
+
+    private Optional<Verdict> judgeProgress() {
         if (hasHalted()) {
             return operations.map(any -> ClientProgress.halted(
                     nodes.get(ownHalts.firstKey()), ownHalts.firstEntry().getValue()));
@@ -168,7 +177,7 @@ final class Replay {
                 ClientProgress.isHindered(condition, layout.hasCutLinks()),
                 operated ? "fault or change" : "fault");
         boolean cutShort = attempts.filter(OperationReplay::wasCutShort).isPresent();
-        return operations.map(each -> ClientProgress.unlessCutShort(judge.verdict(each, end), cutShort));
+        return operations.map(each -> ClientProgress.unlessCutShort(judge.verdict(each, endNanos), cutShort));
     }
 
     /** Returns how the events so far leave the group, by its processes alone; empty if all members run. */
@@ -256,6 +265,7 @@ final class Replay {
             }
             case CONDITION -> {}
             case RECOVERING -> recovering = true;
+            case HEALING -> beforeHealing = judgeProgress();
             case OVER ->
                 faults.stream()
                         .filter(fault -> fault.began().text().equals(text))

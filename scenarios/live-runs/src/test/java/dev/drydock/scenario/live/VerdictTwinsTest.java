@@ -85,6 +85,17 @@ class VerdictTwinsTest {
                 """, Verdict.Status.HELD);
     }
 
+    @Test
+    void aFaultThatOutlastsTheTrialIsNoLateDisturbance() {
+        assertTwins("""
+                duration: 4s
+                nodes: { group: { protocol: raft, count: 1 } }
+                workload: { arrivals: { constant: 10/s } }
+                faults: [{ at: 0s, for: 60s, slowDisk: n1, factor: 2 }]
+                expect: [progress]
+                """, Verdict.Status.HELD);
+    }
+
     /** Only live runs have this check. */
     @ParameterizedTest
     @CsvSource({"false, HELD, HELD", "true, BROKEN, UNDECIDED"})
