@@ -261,6 +261,7 @@ public final class Conductor {
             Window window = plan.window();
             progress.accept("running for " + window.durationNanos() / SECOND + " s");
             RunWorld world = new RunWorld(start, plan.streams());
+            logbook.follow(world::instant);
             world.timer(this::endWarmup).arm(window.warmupNanos());
             // First, so that a registry's leader is gone when a server crashes at the same instant.
             Optional<LiveOperator> operator = plan.group().map(group -> start(group, world));

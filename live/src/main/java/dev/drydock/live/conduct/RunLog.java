@@ -9,12 +9,19 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongSupplier;
 
 /** Actions of a run's controller, in order, and notes on its results. Thread-safe. */
 final class RunLog implements FaultObserver {
     private final List<ControllerAction> actions = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
     private final Set<String> missing = new LinkedHashSet<>();
+    private LongSupplier instant = () -> 0;
+
+    /** Sets what supplies the {@link ControllerAction#instant} of each action. */
+    synchronized void follow(LongSupplier instants) {
+        instant = instants;
+    }
 
     void log(What what, String subject, String text) {
         log(System.nanoTime(), what, subject, text);
@@ -24,12 +31,13 @@ final class RunLog implements FaultObserver {
      * @param at by {@link System#nanoTime}
      */
     synchronized void log(long at, What what, String subject, String text) {
-        actions.add(new ControllerAction(at, what, subject, text));
+        actions.add(new ControllerAction(at, what, subject, text, null, instant.getAsLong()));
     }
 
     @Override
     public synchronized Runnable began(String what, Disruption disruption, boolean cuts) {
-        actions.add(new ControllerAction(System.nanoTime(), cuts ? What.CUT : What.FAULT, "-", what, disruption));
+        actions.add(new ControllerAction(
+                System.nanoTime(), cuts ? What.CUT : What.FAULT, "-", what, disruption, instant.getAsLong()));
         return () -> log(What.OVER, "-", what);
     }
 

@@ -16,6 +16,8 @@ import java.util.function.Function;
  */
 final class RunWorld implements World {
     private static final long LONGEST_WAIT = TimeUnit.MILLISECONDS.toNanos(200);
+    /** Timers for the same time differ by less, although the clock runs while they are set. */
+    private static final long INSTANT = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final long startNanos;
     private final Function<String, ? extends Randomness> streams;
@@ -23,6 +25,9 @@ final class RunWorld implements World {
     private final Queue<Runnable> submitted = new ConcurrentLinkedQueue<>();
     private volatile Thread runner;
     private long settings;
+    private volatile long instant;
+    private long instants;
+    private long lastDue = -INSTANT;
 
     /**
      * Creates the world of a run that may begin later.
@@ -84,6 +89,24 @@ final class RunWorld implements World {
         return streams.apply(name);
     }
 
+    /** Returns a number that the timers for one instant share, from 1, while one of them runs; otherwise 0. Thread-safe. */
+    long instant() {
+        return instant;
+    }
+
+    private void fire(Planned timer) {
+        if (Math.abs(timer.due - lastDue) >= INSTANT) {
+            instants++;
+        }
+        lastDue = timer.due;
+        instant = instants;
+        try {
+            timer.action.run();
+        } finally {
+            instant = 0;
+        }
+    }
+
     /** Runs an action soon, on the thread that calls {@link #runUntil}. Thread-safe. */
     void execute(Runnable action) {
         submitted.add(action);
@@ -106,7 +129,7 @@ final class RunWorld implements World {
             if (left > 0) {
                 LockSupport.parkNanos(Math.min(left, LONGEST_WAIT));
             } else if (until < end) {
-                armed.pollFirst().action.run();
+                fire(armed.pollFirst());
             } else {
                 return;
             }

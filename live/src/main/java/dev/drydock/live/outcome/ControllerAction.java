@@ -10,8 +10,14 @@ import dev.drydock.record.Disruption;
  * @param text a few words, such as {@code partition n1 n2 | n3 n4 n5}; for {@link What#OVER} the same as at its
  *     beginning
  * @param disruption of {@link What#CUT} and {@link What#FAULT}; otherwise null
+ * @param instant shared by the actions that the scenario plans for the same time; 0 for others
  */
-public record ControllerAction(long nanos, What what, String subject, String text, Disruption disruption) {
+public record ControllerAction(
+        long nanos, What what, String subject, String text, Disruption disruption, long instant) {
+    /** Creates an action that is planned together with no other. */
+    public ControllerAction(long nanos, What what, String subject, String text, Disruption disruption) {
+        this(nanos, what, subject, text, disruption, 0);
+    }
 
     /** Creates an action that begins no such fault. */
     public ControllerAction(long nanos, What what, String subject, String text) {

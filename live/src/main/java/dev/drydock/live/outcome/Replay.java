@@ -46,11 +46,16 @@ final class Replay {
     final Optional<OperationReplay> attempts;
     private final Map<String, Integer> bands = new HashMap<>();
     private final List<OpenFault> faults = new ArrayList<>();
+    /** By {@link ControllerAction#instant}: when its last disturbance of the group began. */
+    private final Map<Long, Long> applied = new HashMap<>();
     /** The reasons of the nodes that have halted although no disk had a fault. */
     private final NavigableMap<Integer, String> ownHalts = new TreeMap<>();
 
     /** The verdict on progress, once the controller has begun to undo faults ahead of their time. */
     private Optional<Verdict> beforeHealing = Optional.empty();
+
+    /** That of the event which is being replayed. */
+    private long instant;
 
     private List<String> members;
     private long lastDisturbance = -1;
@@ -73,6 +78,9 @@ final class Replay {
                 .filter(event -> event.what() == LiveEvent.What.STARTED && nodes.contains(event.process()))
                 .mapToLong(LiveEvent::nanos)
                 .reduce(beganNanos, Math::min);
+        data.actions().stream()
+                .filter(action -> action.instant() > 0 && disturbs(action))
+                .forEach(action -> applied.merge(action.instant(), action.nanos() - beganNanos, Math::max));
         this.leadership = new Leadership(nodes.size(), data.window(), costs);
         leadership.expectLeaderAmong(data.layout().leaders());
         this.operations = data.operations()
@@ -124,6 +132,7 @@ final class Replay {
         } else {
             begin();
         }
+        instant = timed.what() instanceof ControllerAction action ? action.instant() : 0;
         switch (timed.what()) {
             case LiveEvent event -> onProcessEvent(timed.time(), event);
             case ControllerAction action -> onAction(timed.time(), action);
@@ -308,6 +317,14 @@ final class Replay {
         }
     }
 
+    private boolean disturbs(ControllerAction action) {
+        return switch (action.what()) {
+            case DOWN, PAUSED -> nodes.contains(action.subject());
+            case CUT, FAULT -> hitsGroup(action);
+            default -> false;
+        };
+    }
+
     private static boolean hitsGroup(ControllerAction fault) {
         return fault.disruption().target() != Disruption.Target.SERVERS;
     }
@@ -343,10 +360,10 @@ final class Replay {
         }
     }
 
-    /** Records the beginning of a disturbance. */
+    /** Records the beginning of a disturbance. Those of one instant are one fault, which starts when all are applied. */
     private void disturbed(long now) {
         lastDisturbance = Math.max(lastDisturbance, now);
-        operations.ifPresent(each -> each.startFault(now));
+        operations.ifPresent(each -> each.startFault(applied.getOrDefault(instant, now)));
     }
 
     private boolean isOpen(String key) {

@@ -96,6 +96,19 @@ class VerdictTwinsTest {
                 """, Verdict.Status.HELD);
     }
 
+    /** The mean is that of 8 s and almost 0 s. */
+    @Test
+    @Tag("long")
+    void aFaultOfSeveralNodesHasOneRecovery() {
+        assertTwins("""
+                duration: 16s
+                nodes: { group: { protocol: raft, count: 3 } }
+                workload: { arrivals: { constant: 5/s } }
+                faults: [{ at: 2s, for: 8s, pause: all }, { at: 14s, for: 100ms, slowDisk: n1, factor: 2 }]
+                expect: [recovery > 3.5s, recovery < 5.8s]
+                """, Verdict.Status.HELD);
+    }
+
     /** Only live runs have this check. */
     @ParameterizedTest
     @CsvSource({"false, HELD, HELD", "true, BROKEN, UNDECIDED"})
