@@ -6,6 +6,7 @@ import dev.drydock.live.process.ProcessContext;
 import dev.drydock.protocol.balance.Ended;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
+import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
 /** The commands of the run's controller to a balancer, and its metrics. */
@@ -40,6 +41,10 @@ final class BalancerControl {
                                     .list(listed(body, balancer.part().servers().size()));
                             return null;
                         }));
+        context.control()
+                .register(
+                        "/control/progress",
+                        body -> loop.call(() -> Map.of("over", balancer.proxy().inProgress() == 0)));
         context.control().register("/control/listed", body -> loop.call(balancer::listed));
         context.control()
                 .register(

@@ -2,7 +2,9 @@ package dev.drydock.live.conduct;
 
 import dev.drydock.live.load.CallLog;
 import dev.drydock.live.load.Callees;
+import dev.drydock.live.plan.BalancerPart;
 import dev.drydock.live.plan.ServerPart;
+import dev.drydock.sim.fault.NodeMeans;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +17,7 @@ import java.util.stream.Collectors;
 final class CallingServers {
     private final Processes processes;
     private final List<String> names;
+    private final List<String> balancers;
     /** Those that call only services. Thawing them cannot add to the history of the group. */
     private final Set<String> harmless;
 
@@ -25,6 +28,10 @@ final class CallingServers {
         this.names = members.stream()
                 .filter(member -> member.part() instanceof ServerPart server
                         && !server.calls().calls().isEmpty())
+                .map(Member::name)
+                .toList();
+        this.balancers = members.stream()
+                .filter(member -> member.part() instanceof BalancerPart)
                 .map(Member::name)
                 .toList();
         this.harmless = members.stream()
@@ -50,9 +57,15 @@ final class CallingServers {
         });
     }
 
-    /** Returns true if none that runs has a call in progress. */
+    /** Returns true if none has a call in progress. Only the balancers can tell that of one that is frozen. */
     boolean areIdle() {
-        return names.stream()
+        return areIdle(names)
+                && (names.stream().map(processes::state).noneMatch(NodeMeans.State.PAUSED::equals)
+                        || areIdle(balancers));
+    }
+
+    private boolean areIdle(List<String> some) {
+        return some.stream()
                 .map(name -> processes.commands().send(name, "/control/progress", null))
                 .allMatch(progress -> progress == null || progress.path("over").asBoolean());
     }

@@ -109,6 +109,23 @@ class VerdictTwinsTest {
                 """, Verdict.Status.HELD);
     }
 
+    @Test
+    void theCallsOfAFrozenServerAreAnswered() {
+        assertTwins("""
+                duration: 4s
+                services:
+                  api:
+                    traffic: { arrivals: { constant: 2/s } }
+                    work: 1ms
+                    servers: { faults: [{ at: 3.7s, pause: s1 }] }
+                    balancer: { policy: random }
+                    caller: { timeout: 500ms }
+                    calls: [{ service: db }]
+                  db: { work: 3s, servers: { cores: 8 }, balancer: { policy: random } }
+                expect: [db.lost < 1%]
+                """, Verdict.Status.HELD);
+    }
+
     /** Only live runs have this check. */
     @ParameterizedTest
     @CsvSource({"false, HELD, HELD", "true, BROKEN, UNDECIDED"})
