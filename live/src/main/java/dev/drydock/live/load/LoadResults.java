@@ -2,6 +2,7 @@ package dev.drydock.live.load;
 
 import dev.drydock.live.outcome.TrialData.Attempted;
 import dev.drydock.live.outcome.TrialData.Request;
+import dev.drydock.live.outcome.TrialData.Served;
 import dev.drydock.live.plan.Plans;
 import dev.drydock.record.Action;
 import dev.drydock.record.Operation;
@@ -127,16 +128,17 @@ public record LoadResults(
     }
 
     static Answered answered(ResultLine.Arrived line) {
-        long ended = line.ended() < 0 ? Long.MAX_VALUE : line.ended();
+        boolean ended = line.ended() >= 0;
         return new Answered(
                 new Request(
                         line.arrived(),
-                        ended,
+                        ended ? line.ended() : Long.MAX_VALUE,
                         line.how(),
-                        line.waited(),
+                        ended ? line.waited() : 0,
                         line.attempts(),
                         Optional.ofNullable(line.symptom()),
-                        line.id()),
+                        line.id(),
+                        ended ? Served.PATIENCE_NANOS : line.waited()),
                 Optional.ofNullable(line.server()),
                 line.balancer());
     }

@@ -111,7 +111,7 @@ sealed interface ResultLine {
      * @param arrived intended arrival
      * @param sent when it was written to a connection, or would have been
      * @param ended when it ended; -1 if it never did
-     * @param waited how long it waited at servers, according to the answer
+     * @param waited how long it waited at servers, according to the answer; if it never ended, how long its client waited
      * @param attempts number of attempts sent to servers, according to the answer
      * @param server the server that answered, according to the answer; null if missing
      * @param balancer number of the balancer that received it

@@ -72,7 +72,8 @@ final class WorkRequest extends OutgoingRequest {
 
     /** Returns its line if no answer comes. */
     Arrived unanswered() {
-        return line(-1, new WorkWire.WorkAnswer(Ended.TIMED_OUT, 0, attempts, null), new Symptom(0, null, null));
+        long age = Math.max(0, loop.now() - sent.intended());
+        return line(-1, new WorkWire.WorkAnswer(Ended.TIMED_OUT, age, attempts, null), new Symptom(0, null, null));
     }
 
     private Arrived line(long at, WorkWire.WorkAnswer answer, Symptom symptom) {

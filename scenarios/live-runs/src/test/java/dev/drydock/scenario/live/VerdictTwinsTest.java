@@ -126,6 +126,22 @@ class VerdictTwinsTest {
                 """, Verdict.Status.HELD);
     }
 
+    /** Requests are lost once they are five times as old as the slowest answer. */
+    @Test
+    @Tag("long")
+    void lostRequestsAreNoBacklogBesideSlowAnswers() {
+        assertTwins("""
+                duration: 40s
+                services:
+                  api:
+                    traffic: { arrivals: { constant: 10/s } }
+                    work: 1ms
+                    servers: { count: 2, faults: [{ at: 1s, for: 6.5s, pause: s1 }, { at: 10s, blackHole: s2 }] }
+                    balancer: { policy: round-robin }
+                expect: [overloaded < 1]
+                """, Verdict.Status.HELD);
+    }
+
     /** Only live runs have this check. */
     @ParameterizedTest
     @CsvSource({"false, HELD, HELD", "true, BROKEN, UNDECIDED"})
