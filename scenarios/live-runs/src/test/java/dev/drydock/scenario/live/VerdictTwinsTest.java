@@ -142,6 +142,27 @@ class VerdictTwinsTest {
                 """, Verdict.Status.HELD);
     }
 
+    /** The client of db sends at 4 s, after the fault. */
+    @Test
+    @Tag("long")
+    void lostCallsAreNoStuckClients() {
+        assertTwins("""
+                duration: 5s
+                services:
+                  api:
+                    traffic: { arrivals: { constant: 5/s } }
+                    work: 1ms
+                    balancer: { policy: random }
+                    caller: { timeout: 200ms }
+                    calls: [{ service: db }]
+                  db:
+                    traffic: { arrivals: { closed: { clients: 1, think: 4s } } }
+                    work: 1ms
+                    servers: { faults: [{ at: 0s, for: 2s, blackHole: s1 }] }
+                    balancer: { policy: random }
+                """, Verdict.Status.HELD);
+    }
+
     /** Only live runs have this check. */
     @ParameterizedTest
     @CsvSource({"false, HELD, HELD", "true, BROKEN, UNDECIDED"})

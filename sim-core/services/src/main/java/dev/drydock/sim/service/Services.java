@@ -360,7 +360,7 @@ public final class Services implements Part, EndState, Explaining {
                             service.spec.name(),
                             given.clients(),
                             service.stats.begun(),
-                            service.bookkeeping().arrivals(),
+                            traffic.get(service.spec.name()).awaited(),
                             spec.measure().durationNanos()))
                     .ifPresent(missing::add);
         }

@@ -6,6 +6,8 @@ import dev.drydock.sim.Simulation;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.workload.Arrivals;
 import dev.drydock.sim.workload.InstantLoop;
+import java.util.Arrays;
+import java.util.stream.LongStream;
 
 /** Traffic of one service: requests that arrive at random times, or when the previous one is over. */
 public final class ServiceTraffic extends Entity implements RequestOrigin {
@@ -23,6 +25,9 @@ public final class ServiceTraffic extends Entity implements RequestOrigin {
     private final InstantLoop loop;
 
     private final long end;
+    /** By client of a closed loop: when it sent the request that it waits for; -1 if there is none. */
+    private final long[] waitsSince;
+
     private long sent;
 
     /** Arrival times that are drawn ahead, for the same reason as {@link Samples}. */
@@ -46,6 +51,8 @@ public final class ServiceTraffic extends Entity implements RequestOrigin {
         this.needsSeeds = spec.drawsParts() || spec.drawsAttempts();
         this.demands = new RequestDraws(spec, simulation::stream);
         this.arrivals = demands.clients() > 0 ? null : demands.arrivals();
+        this.waitsSince = new long[demands.clients()];
+        Arrays.fill(waitsSince, -1);
         boolean queue = spec.queue().isPresent();
         this.loop = arrivals == null
                 ? new InstantLoop(
@@ -105,11 +112,17 @@ public final class ServiceTraffic extends Entity implements RequestOrigin {
             next();
         } else {
             loop.starts((int) client, simulation.now());
+            waitsSince[(int) client] = simulation.now();
         }
         simulation.progressed();
         demands.next(demand, needsSeeds);
         sent++;
         service.begin(demand, this, (int) client);
+    }
+
+    /** Returns when the requests arrived that clients of a closed loop still wait for. */
+    public LongStream awaited() {
+        return Arrays.stream(waitsSince).filter(since -> since >= 0);
     }
 
     /** Returns the number of requests since the start of the trial. */
@@ -121,6 +134,7 @@ public final class ServiceTraffic extends Entity implements RequestOrigin {
     public void done(int client, Ended ended, long waited) {
         simulation.progressed();
         if (arrivals == null) {
+            waitsSince[client] = -1;
             think(client);
         }
     }
