@@ -30,6 +30,15 @@ final class KeyWarnings {
             warnings.add(
                     "Live runs ignore nodes.disk.capacity, so no disk filled up. To test a full disk, use the fault fullDisk.");
         }
+        if (!realNodes
+                && spec.cluster()
+                        .filter(cluster -> cluster.group().resetsConnections()
+                                && cluster.workload().isPresent())
+                        .isPresent()) {
+            warnings.add(
+                    "With nodes.like, simulated clients notice a crashed node at once, but those of Drydock's own live nodes wait"
+                            + " for workload.timeout. To compare them, remove nodes.like, or run the real system with --system.");
+        }
         if (realNodes && !spec.measure().startsRunning()) {
             warnings.add(
                     "The real nodes elected a leader before the load began, but simulated ones start cold. To compare"

@@ -203,6 +203,15 @@ class LiveTrialPlanTest {
                 .hasMessageContainingAll("live", named);
     }
 
+    @ParameterizedTest
+    @CsvSource({"'like: etcd, ', 1", "'', 0"})
+    void clientsThatMissTheResetsOfAPresetGetAWarning(String like, int warnings) {
+        TrialSpec spec = LiveTrialPlans.spec(
+                "nodes: { " + like + "raft: { ticks: false }, group: { protocol: raft } }", "workload: {}");
+
+        assertThat(new LiveTrialPlan(spec, 1, OPTIONS).warnings()).hasSize(warnings);
+    }
+
     @Test
     void aDiskCapacityIsIgnoredWithAWarning() {
         String group = "nodes: { group: { protocol: raft }, disk: { %s } }";
