@@ -186,7 +186,7 @@ public final class LiveOutcome {
         data.lists().ifPresent(lists -> measures.putAll(lists.measures()));
         replay.operations.ifPresent(operations -> operations.measure(window.endNanos(), measures));
         if (!data.layout().closedLoop()) {
-            replay.measureOverload(window.endNanos(), measures);
+            replay.measureOverload(window.endNanos(), data.layout(), measures);
         }
         if (!services.isEmpty() && measures.containsKey(Measures.OVERLOADED)) {
             measures.put(Measures.OVERLOADED_OPERATIONS, measures.remove(Measures.OVERLOADED));

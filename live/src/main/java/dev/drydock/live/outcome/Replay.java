@@ -115,8 +115,11 @@ final class Replay {
     }
 
     /** Adds whether the backlog of an open loop kept growing, or the group collapsed. */
-    void measureOverload(long end, Map<String, Double> measures) {
-        List<FaultBand> all = course.bands(end);
+    void measureOverload(long end, TrialData.Layout clients, Map<String, Double> measures) {
+        List<FaultBand> all = new ArrayList<>(course.bands(end));
+        operations
+                .flatMap(each -> clients.spike().apply(rate -> each.fallsShortOf(rate, 0)))
+                .ifPresent(all::add);
         operations.ifPresent(each -> each.measureOverload(all, measures));
         if (causes.filter(each -> each.load.endsCollapsed(all, end)).isPresent()) {
             measures.put(Measures.OVERLOADED, 1.0);

@@ -33,6 +33,7 @@ import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.random.RandomStreams;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.workload.ArrivalSpec;
+import dev.drydock.sim.workload.Saturation;
 import dev.drydock.sim.workload.WorkloadSpec;
 import dev.drydock.trial.TrialSpec;
 import java.util.ArrayList;
@@ -322,7 +323,10 @@ final class LiveTrialPlan {
                                                 load.giveUpNanos(),
                                                 cluster.group().protocol().tuning())),
                                 cluster.group().protocol().learners(),
-                                measure.startsRunning() || registry.isPresent() || store.isPresent()))
+                                measure.startsRunning() || registry.isPresent() || store.isPresent(),
+                                tooMuch -> cluster.workload()
+                                        .flatMap(load ->
+                                                Saturation.spike(load.starts(), window.endNanos() - 1, tooMuch))))
                         .orElse(TrialData.Layout.NONE),
                 collected.tenants());
     }

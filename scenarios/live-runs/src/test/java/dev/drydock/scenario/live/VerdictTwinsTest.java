@@ -163,6 +163,26 @@ class VerdictTwinsTest {
                 """, Verdict.Status.HELD);
     }
 
+    /** The group commits ten writes a second. */
+    @Test
+    @Tag("long")
+    void aSpikeThatIsOverLeavesNoGroupOverloaded() {
+        assertTwins("""
+                duration: 20s
+                measure: { warmup: 0s, start: running }
+                network: { latency: 50ms }
+                nodes:
+                  group: { protocol: raft, count: 2 }
+                  raft: { maxEntriesPerAppend: 1, maxInflightAppends: 1, electionTimeout: 2s..3s, heartbeat: 500ms }
+                workload:
+                  arrivals: { spike: { rate: 1/s, peak: 25/s, at: 10s, for: 8s } }
+                  operations: { write: 100% }
+                  timeout: 60s
+                  giveUp: 60s
+                expect: [overloaded < 1]
+                """, Verdict.Status.HELD);
+    }
+
     /** Only live runs have this check. */
     @ParameterizedTest
     @CsvSource({"false, HELD, HELD", "true, BROKEN, UNDECIDED"})
