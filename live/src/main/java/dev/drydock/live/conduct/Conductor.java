@@ -24,7 +24,6 @@ import dev.drydock.live.process.LiveEvent;
 import dev.drydock.live.system.SystemProcess;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.TimelineEvent;
-import dev.drydock.sim.fault.FaultSchedule;
 import dev.drydock.sim.fault.NodeMeans;
 import dev.drydock.sim.node.Membership;
 import dev.drydock.sim.operator.OperatorObserver;
@@ -280,8 +279,8 @@ public final class Conductor {
             operator.ifPresent(one -> one.missing().forEach(logbook::addMissing));
             counting.read();
             awaitLoad(world, window.durationNanos() + window.graceNanos());
+            // Only the group is needed again. A server that thawed now would add operations to the trial.
             logbook.log(What.HEALING, "-", "");
-            plan.serverFaults().values().forEach(FaultSchedule::heal);
             plan.group().ifPresent(group -> group.faults().heal());
             processes.inParallel(underLoad(), processes.health()::checkAnswers);
         }

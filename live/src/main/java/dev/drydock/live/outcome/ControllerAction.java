@@ -44,7 +44,7 @@ public record ControllerAction(
         CONDITION,
         /** The load ended during a restart of a node, or during a fault of the group that would have ended later. */
         RECOVERING,
-        /** The trial is over. The faults that it has left are undone next, which is no part of it. */
+        /** The trial is over. The group's remaining faults are undone next, which is no part of it. */
         HEALING,
         /** The operator sent a request. */
         ASKED,

@@ -183,6 +183,25 @@ class VerdictTwinsTest {
                 """, Verdict.Status.HELD);
     }
 
+    /** 40 requests arrive before the pause, and 80 during it. */
+    @Test
+    void aServerThatEndsFrozenBeginsNoMoreOperations() {
+        assertTwins("""
+                duration: 6s
+                measure: { warmup: 0s, start: running }
+                nodes: { group: { protocol: raft, count: 1 } }
+                services:
+                  api:
+                    traffic: { arrivals: { constant: 20/s } }
+                    work: 100us
+                    servers: { faults: [{ at: 2s, for: 60s, pause: s1 }] }
+                    balancer: { policy: random }
+                    caller: { timeout: 500ms, tell: false }
+                    calls: [{ service: group, operations: { write: 100% } }]
+                expect: [operations.ok < 80]
+                """, Verdict.Status.HELD);
+    }
+
     /** Only live runs have this check. */
     @ParameterizedTest
     @CsvSource({"false, HELD, HELD", "true, BROKEN, UNDECIDED"})
