@@ -120,7 +120,11 @@ final class Replay {
         operations
                 .flatMap(each -> clients.spike().apply(rate -> each.fallsShortOf(rate, 0)))
                 .ifPresent(all::add);
-        operations.ifPresent(each -> each.measureOverload(all, measures));
+        // A node that stays slow is part of the capacity.
+        List<FaultBand> excuses = all.stream()
+                .filter(band -> band.untilNanos() < end || !band.disruption().slowsNodes())
+                .toList();
+        operations.ifPresent(each -> each.measureOverload(excuses, measures));
         if (causes.filter(each -> each.load.endsCollapsed(all, end)).isPresent()) {
             measures.put(Measures.OVERLOADED, 1.0);
         }

@@ -155,6 +155,21 @@ class LiveCausesTest {
         assertThat(answeringUntil(since).measures()).containsEntry(Measures.OVERLOADED, overloaded);
     }
 
+    /** Ten writes arrive each second, and five are answered. */
+    @ParameterizedTest
+    @CsvSource({"17000, 0", "25000, 1"})
+    void onlyASlowdownThatEndsExplainsABacklog(long until, double overloaded) {
+        action(0, ControllerAction.What.FAULT, "-", "slow disk n1");
+        action(until, ControllerAction.What.OVER, "-", "slow disk n1");
+
+        TrialRecord trial = group(LongStream.range(0, 200)
+                .mapToObj(each -> write(
+                        100 * each, 100 * each, Math.min(200 * each, Math.max(until, 100 * each)) + 10, Outcome.OK))
+                .toArray(Attempted[]::new));
+
+        assertThat(trial.measures()).containsEntry(Measures.OVERLOADED, overloaded);
+    }
+
     @Test
     void equalFaultsThatOverlapLastUntilTheSecondEnds() {
         action(1, ControllerAction.What.FAULT, "-", "network");
