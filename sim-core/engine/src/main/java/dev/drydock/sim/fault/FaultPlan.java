@@ -14,7 +14,7 @@ import java.util.function.Function;
  * Runs the specified faults of a group, each specification with a random stream of its own. For the same seed the
  * faults are the same in a simulated and a live run, as far as the nodes behave the same.
  */
-public final class FaultPlan implements FaultSchedule<NodeMeans> {
+public final class FaultPlan {
     private final List<FaultSpec> specs;
     private final long duration;
     private final Function<String, RandomStream> streams;
@@ -49,7 +49,7 @@ public final class FaultPlan implements FaultSchedule<NodeMeans> {
         watcher = listener;
     }
 
-    @Override
+    /** Schedules the faults of a run that starts at time 0 of its world. Called once, before any event. */
     public void start(World world, NodeMeans group, FaultObserver observer) {
         this.world = world;
         this.group = group;
@@ -63,7 +63,7 @@ public final class FaultPlan implements FaultSchedule<NodeMeans> {
         }
     }
 
-    @Override
+    /** Ends at once all faults that would have ended later; permanent ones stay. */
     public void heal() {
         healing.now();
     }

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  * @param <F> the specification of a fault
  * @param <M> the means by which faults are caused
  */
-public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> implements FaultSchedule<M> {
+public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> {
     /** With more victims than this, texts give their number instead of their names. */
     static final int MOST_NAMED = 5;
     /** The number of faults, and of events, that are reported; later ones are not. */
@@ -143,7 +143,7 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> im
         start(in, by, new Deaf());
     }
 
-    @Override
+    /** Schedules the faults of a run that starts at time 0 of its world. Called once, before any event. */
     public final void start(World in, M by, FaultObserver listener) {
         world = in;
         means = by;
@@ -161,11 +161,6 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> im
                 series.timer.arm(at);
             }
         }
-    }
-
-    @Override
-    public final void heal() {
-        healing.now();
     }
 
     /** The occurrences of one specification. */
