@@ -17,12 +17,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /** The measures of one service. */
@@ -79,12 +76,10 @@ final class ServiceOutcome {
         calls.wasted(Math.round(growth(process -> isServer(process) || isBalancer(process), CounterReading.WASTED)));
     }
 
-    /** Returns true if a server of a service, or of one that it called, did not answer or was slowed when the load ended. */
+    /** Returns true if a server of a service, or of one that it needs, did not answer or was slowed when the load ended. */
     private static boolean endsFaulty(Served served, TrialData data, Map<String, ServerHistory> histories) {
         long end = data.window().endNanos();
-        Set<String> callees = served.calls().made().stream()
-                .flatMap(call -> call instanceof MadeCall.ToService sent ? Stream.of(sent.callee()) : Stream.empty())
-                .collect(Collectors.toSet());
+        List<String> callees = served.calls().needed();
         return histories
                         .get(served.service())
                         .any(state -> !state.isInService() || state == ServerState.SLOWED, end, end)

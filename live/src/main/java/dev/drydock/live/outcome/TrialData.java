@@ -234,9 +234,10 @@ public record TrialData(
      * @param made in any order; operations are the same objects as among those of the trial
      * @param holdsCore true if a core waits for them
      * @param toGroup true if they lead to the group, also through other services
+     * @param needed the services whose answers it waits for
      */
-    public record Calls(List<MadeCall> made, boolean holdsCore, boolean toGroup) {
+    public record Calls(List<MadeCall> made, boolean holdsCore, boolean toGroup, List<String> needed) {
         /** No calls. */
-        public static final Calls NONE = new Calls(List.of(), false, false);
+        public static final Calls NONE = new Calls(List.of(), false, false, List.of());
     }
 }

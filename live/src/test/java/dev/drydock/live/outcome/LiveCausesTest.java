@@ -367,7 +367,7 @@ class LiveCausesTest {
                 List.of(),
                 requests.length,
                 Optional.empty(),
-                new TrialData.Calls(calls, true, true),
+                new TrialData.Calls(calls, true, true, List.of()),
                 tooMuch -> List.of()));
     }
 

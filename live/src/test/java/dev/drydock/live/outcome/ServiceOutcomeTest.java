@@ -44,6 +44,7 @@ class ServiceOutcomeTest {
                 .toList();
     }
 
+    /** Returns a service that needs only the answers of db. */
     private Served service(String name, List<Request> requests, MadeCall... calls) {
         return new Served(
                 name,
@@ -52,7 +53,7 @@ class ServiceOutcomeTest {
                 List.of(name + "-b1"),
                 requests.size(),
                 Optional.empty(),
-                new TrialData.Calls(List.of(calls), false, false),
+                new TrialData.Calls(List.of(calls), false, false, calls.length == 0 ? List.of() : List.of("db")),
                 tooMuch -> passing);
     }
 
@@ -165,7 +166,11 @@ class ServiceOutcomeTest {
         List<Request> late = requests(Ended.OK, at -> at < 14_400 ? at : 2 * END);
 
         assertThat(measures(
-                        service("api", late, new MadeCall.ToService(0, 0, "db", late.getFirst())),
+                        service(
+                                "api",
+                                late,
+                                new MadeCall.ToService(0, 0, "db", late.getFirst()),
+                                new MadeCall.ToService(0, 0, "other", late.getFirst())),
                         service("db", late),
                         service("other", late)))
                 .containsEntry(Measures.RECOVERED, recovered);

@@ -9,6 +9,7 @@ import dev.drydock.live.outcome.TrialData;
 import dev.drydock.live.outcome.TrialData.Attempted;
 import dev.drydock.record.Operation;
 import dev.drydock.sim.cluster.ClusterSpec;
+import dev.drydock.sim.service.spec.CallSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.trial.TrialSpec;
 import java.util.ArrayList;
@@ -115,7 +116,12 @@ final class ClientReports {
 
     /** Returns the calls that a service has made. */
     TrialData.Calls of(ServiceSpec service) {
-        return new TrialData.Calls(calls.get(service.name()), service.calls().holdsCore(), reachesGroup(service));
+        List<String> needed = service.calls().toServices().stream()
+                .filter(call -> call.needed() > 0)
+                .map(CallSpec::service)
+                .toList();
+        return new TrialData.Calls(
+                calls.get(service.name()), service.calls().holdsCore(), reachesGroup(service), needed);
     }
 
     private boolean reachesGroup(ServiceSpec service) {
