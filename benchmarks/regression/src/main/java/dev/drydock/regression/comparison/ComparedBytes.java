@@ -2,6 +2,7 @@ package dev.drydock.regression.comparison;
 
 import dev.drydock.regression.AllocatedBytes;
 import dev.drydock.regression.ComparedBenchmark.Count;
+import dev.drydock.regression.ComparedForks;
 import dev.drydock.regression.ProcessTurn;
 import dev.drydock.regression.decision.DecisionRule;
 import java.util.Collections;
@@ -26,6 +27,7 @@ final class ComparedBytes {
     private boolean savedMean;
     private double savedScatter;
     private List<Double> savedForks = List.of();
+    private List<Double> oldForks = List.of();
 
     /** @param margin the relative difference that may be chance */
     ComparedBytes(double margin) {
@@ -41,6 +43,7 @@ final class ComparedBytes {
         savedMean = bytes.mean();
         savedScatter = bytes.scatter();
         savedForks = bytes.forks();
+        oldForks = ComparedForks.of(bytes);
     }
 
     /** @param first the side that is side 0 of the round */
@@ -85,9 +88,7 @@ final class ComparedBytes {
         // Means vary so much that those of a few forks are often apart by chance.
         boolean enough = !bytes.mean() || after.each().size() >= ForkBytes.LEAD;
         if (saved) {
-            // Saved bytes without forks stand for enough that agreed.
-            List<Double> old = savedForks.isEmpty() ? Collections.nCopies(ForkBytes.LEAD, before.low()) : savedForks;
-            return enough && new ComparedForks(old, newForks(bytes)).confirm(bytes);
+            return enough && new ComparedForks(oldForks, newForks(bytes)).confirm(bytes);
         }
         return new ComparedForks(before.each(), after.each()).confirm(bytes)
                 || (bytes.mean() && enough && totals.each().confirm(bytes));

@@ -2,6 +2,7 @@ package dev.drydock.regression.comparison;
 
 import dev.drydock.regression.AllocatedBytes;
 import dev.drydock.regression.ComparedBenchmark.Count;
+import dev.drydock.regression.ComparedForks;
 import dev.drydock.regression.ProcessTurn;
 import dev.drydock.stats.TrimmedMean;
 import java.util.ArrayList;

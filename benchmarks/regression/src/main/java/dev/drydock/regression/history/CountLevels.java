@@ -3,6 +3,7 @@ package dev.drydock.regression.history;
 import dev.drydock.regression.AllocatedBytes;
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.ComparedBenchmark.Count;
+import dev.drydock.regression.ComparedForks;
 import dev.drydock.regression.history.Curve.Point;
 import dev.drydock.stats.Samples;
 import dev.drydock.stats.Steps;
@@ -13,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Converts the counts of a benchmark to a common scale, on which a change of environment is no step. An older build that
@@ -51,20 +51,20 @@ final class CountLevels implements Levels {
             return !count.overhead() && !count.chance() && CountSteps.isStep(count.before(), count.after(), tolerance);
         }
 
-        /** Returns true if a fork of either has the count of the other, apart from JMH's own bytes. */
-        boolean isLike(Level other) {
-            return jdk == other.jdk && (isVague() || other.isVague()) && (hasForkAt(other) || other.hasForkAt(this));
+        /** Returns true unless the forks of both show a difference beyond JMH's own bytes. */
+        boolean isLike(Level later) {
+            double more = later.count.ofJmh() - count.ofJmh();
+            double ofJmh = Math.clamp(later.measured() - measured(), Math.min(0, more), Math.max(0, more));
+            Count change = new Count(measured(), later.measured() - ofJmh, count.mean() || later.count.mean());
+            List<Double> forks = ComparedForks.of(later.count).stream().map(fork -> fork - ofJmh).toList();
+            return jdk == later.jdk
+                    && (isVague() || later.isVague())
+                    && !(CountSteps.isStep(change.before(), change.after(), Math.min(tolerance, later.tolerance))
+                            && new ComparedForks(ComparedForks.of(count), forks).show(change));
         }
 
         private boolean isVague() {
             return count.chance() || count.ofJmh() > 0 || !count.forks().isEmpty();
-        }
-
-        private boolean hasForkAt(Level other) {
-            double ofJmh = count.ofJmh() - other.count.ofJmh();
-            return Stream.concat(Stream.of(measured()), count.forks().stream())
-                    .map(fork -> Math.clamp(other.measured(), fork - Math.max(0, ofJmh), fork - Math.min(0, ofJmh)))
-                    .anyMatch(fork -> !CountSteps.isStep(fork, other.measured(), Math.min(tolerance, other.tolerance)));
         }
     }
 
@@ -163,8 +163,12 @@ final class CountLevels implements Levels {
         double tolerance = name.equals(AllocatedBytes.NAME) ? AllocatedBytes.margin(benchmark, count) : 0;
         if (!levels.containsKey(result.oldBuild)) {
             Point first = new Point(result.oldBuild, "", count.before());
-            Count own =
-                    new Count(count.before(), count.before(), count.mean(), false, 0, false, List.of(), count.ofJmh());
+            // Only the forks of the newer build are saved, but means scatter alike in both.
+            List<Double> forks = count.forks().stream()
+                    .filter(any -> count.mean())
+                    .map(fork -> fork - count.after() + count.before())
+                    .toList();
+            Count own = new Count(count.before(), count.before(), count.mean(), false, 0, false, forks, count.ofJmh());
             add(new Level(result.oldBuild, first, own, tolerance, result.jdk, 0, 0));
         }
         Level old = levels.get(result.oldBuild);

@@ -1,6 +1,7 @@
-package dev.drydock.regression.comparison;
+package dev.drydock.regression;
 
 import dev.drydock.regression.ComparedBenchmark.Count;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -11,12 +12,32 @@ import java.util.stream.Stream;
  * @param before the bytes of each fork of the old build
  * @param after those of the new one
  */
-record ComparedForks(List<Double> before, List<Double> after) {
+public record ComparedForks(List<Double> before, List<Double> after) {
     /** Standard deviations that confirm a change. The 99 % quantile would be too low, because the test is repeated after each fork. */
     private static final double DEVIATIONS = 3.6;
 
+    /** The 99 % quantile. */
+    private static final double DEVIATIONS_ONCE = 2.33;
+
+    /** A saved count without forks stands for this many that agreed. */
+    private static final int AGREED = 5;
+
+    /** Returns the forks of the newer build of a saved count. */
+    public static List<Double> of(Count saved) {
+        return saved.forks().isEmpty() ? Collections.nCopies(AGREED, saved.after()) : saved.forks();
+    }
+
     /** Returns true if each fork is nearer to the bytes of its own build, or if too many are for chance. */
-    boolean confirm(Count change) {
+    public boolean confirm(Count change) {
+        return differ(change, DEVIATIONS);
+    }
+
+    /** Like {@link #confirm}, for a single test of forks to which no more can be added. */
+    public boolean show(Count change) {
+        return differ(change, DEVIATIONS_ONCE);
+    }
+
+    private boolean differ(Count change, double deviations) {
         if (before.stream().allMatch(fork -> place(fork, change) < 0)
                 && after.stream().allMatch(fork -> place(fork, change) > 0)) {
             return true;
@@ -30,7 +51,7 @@ record ComparedForks(List<Double> before, List<Double> after) {
                 .sum();
         double lead =
                 after.stream().mapToDouble(fork -> score(fork, change) - mean).sum();
-        return lead > DEVIATIONS * Math.sqrt(squares * before.size() * after.size() / all.size() / (all.size() - 1));
+        return lead > deviations * Math.sqrt(squares * before.size() * after.size() / all.size() / (all.size() - 1));
     }
 
     /** A fork on a third level speaks for neither build, unless it is part of a mean. */
