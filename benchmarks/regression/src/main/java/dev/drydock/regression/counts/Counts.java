@@ -31,6 +31,12 @@ public record Counts(SortedMap<String, Double> exact, SortedSet<String> varying,
 
     private static final double MIN_SHARE = 0.15;
 
+    /** JMH allocates about this share of its bound, depending on the mode. */
+    private static final double USUAL_OF_JMH = 0.75;
+
+    /** A smaller share of that bound shows that something else has allocated. */
+    private static final double LEAST_OF_JMH = 0.6;
+
     public Counts {
         exact = Collections.unmodifiableSortedMap(new TreeMap<>(exact));
         varying = Collections.unmodifiableSortedSet(new TreeSet<>(varying));
@@ -46,8 +52,9 @@ public record Counts(SortedMap<String, Double> exact, SortedSet<String> varying,
      *
      * @param turns of a short process, for the exact counts
      * @param longTurns of a process with a long warm-up, for the mean; empty if there is none
+     * @param expected the accepted bytes, if they are being checked
      */
-    static Counts of(List<ProcessTurn> turns, List<ProcessTurn> longTurns) {
+    static Counts of(List<ProcessTurn> turns, List<ProcessTurn> longTurns, Optional<Double> expected) {
         Counts all = new Counts(new TreeMap<>(), new TreeSet<>());
         List<ProcessTurn> measured =
                 turns.stream().filter(turn -> !turn.warmup()).toList();
@@ -56,7 +63,7 @@ public record Counts(SortedMap<String, Double> exact, SortedSet<String> varying,
         }
         SortedMap<String, Double> exact = new TreeMap<>(all.exact);
         Optional<ProcessTurn> lowest = lowest(measured);
-        double ofJmh = lowest.map(turn -> ofJmh(turn, longTurns) * (double) turn.operations())
+        double ofJmh = lowest.map(turn -> ofJmh(turn, longTurns, expected) * (double) turn.operations())
                 .orElse(0.0);
         ToDoubleFunction<ProcessTurn> own = turn -> turn.bytes() - ofJmh / (double) turn.operations();
         lowest.ifPresent(turn -> exact.put(AllocatedBytes.NAME, (double) Math.round(own.applyAsDouble(turn))));
@@ -69,15 +76,17 @@ public record Counts(SortedMap<String, Double> exact, SortedSet<String> varying,
 
     /**
      * Returns JMH's share of the bytes of an operation, which depends on the speed of the machine. JMH allocates the same in
-     * a turn of any length, so a longer turn reveals how much.
+     * a turn of any length, so a longer turn reveals how much. If bursts hide that, it may be anything up to its bound.
      */
-    private static double ofJmh(ProcessTurn turn, List<ProcessTurn> longTurns) {
+    private static double ofJmh(ProcessTurn turn, List<ProcessTurn> longTurns, Optional<Double> expected) {
         double operations = (double) turn.operations();
+        double most = Math.min(turn.bytes(), turn.bytesOfJmh());
+        double assumed = expected.map(bytes -> turn.bytes() - bytes).orElse(USUAL_OF_JMH * turn.bytesOfJmh());
         return lowest(longTurns.stream()
                         .filter(other -> other.warmup() && other.operations() > turn.operations())
                         .toList())
                 .map(longer -> (turn.bytes() - longer.bytes()) / (1 - operations / (double) longer.operations()))
-                .map(share -> Math.clamp(share, 0, Math.min(turn.bytes(), turn.bytesOfJmh())))
+                .map(share -> Math.clamp(share < LEAST_OF_JMH * most ? assumed : share, 0, most))
                 .orElse(0.0);
     }
 

@@ -53,13 +53,15 @@ public final class CountsCheck {
      */
     public CountFinding check(Benchmark benchmark, Fork shortFork, Fork longFork) {
         Optional<Counts> before = accepted.of(benchmark);
+        Optional<Double> expected =
+                before.filter(any -> !accepting).map(counts -> counts.exact().get(AllocatedBytes.NAME));
         try {
             List<ProcessTurn> turns = shortFork.run(benchmark);
             List<ProcessTurn> longTurns = longFork.run(benchmark);
-            Counts now = Counts.of(turns, longTurns);
+            Counts now = Counts.of(turns, longTurns, expected);
             // The last processes only show which counts are exact, so they need no mean of their own.
-            IntFunction<Counts> measure = number ->
-                    Counts.of(shortFork.run(benchmark), number < PROCESSES ? longFork.run(benchmark) : longTurns);
+            IntFunction<Counts> measure = number -> Counts.of(
+                    shortFork.run(benchmark), number < PROCESSES ? longFork.run(benchmark) : longTurns, expected);
             if (before.isPresent()) {
                 return compared(measure, benchmark, completed(before.get(), now), now);
             }
