@@ -140,7 +140,15 @@ final class ComparedBytes {
 
     /** Returns true if the new build seems to allocate more, but further rounds are needed to rule out chance. */
     boolean isUnclear() {
-        return unconfirmed().filter(bytes -> bytes.after() > bytes.before()).isPresent();
+        return unconfirmed().filter(bytes -> bytes.after() > bytes.before()).isPresent()
+                || (isUnsettled() && changed().isEmpty() && mostForksRose());
+    }
+
+    /** Until the forks have settled, a single unusual one closes the gap between the builds. */
+    private boolean mostForksRose() {
+        Count lowest = lowest();
+        return after.isApart(lowest.after() - lowest.before() - moreOfJmh(after, before), lowest.before())
+                && new ComparedForks(saved ? oldForks : before.each(), after.each()).show(lowest);
     }
 
     /** Returns the means if the lowest turns miss bursts, or would pass for exact although they differ between forks. */
