@@ -50,10 +50,12 @@ public record Curve(
         return points.get(step.at());
     }
 
-    /** Last measurement at a step's old level; for a time, of another build if there is one. */
+    /** Last measurement at a step's old level, of another build unless the same one has moved a count before. */
     public Point before(Step step) {
         int at = step.at() - 1;
-        while (isTime() && at > 0 && points.get(at).build().equals(since(step).build())) {
+        while (at > 0
+                && points.get(at).build().equals(since(step).build())
+                && (isTime() || points.get(at).value() == points.get(at - 1).value())) {
             at--;
         }
         return points.get(at);
