@@ -178,14 +178,18 @@ final class CountLevels implements Levels {
                         && apart(old.measured(), count.before()) >= noise);
         double before = changed ? count.before() : old.measured();
         double drawn = old.point.value();
+        List<Level> scale = scales.get(old.reference);
         // If the environment changed the older build's count, only the ratio is comparable, or near 0 the difference.
-        double after = count.overhead() || count.chance() ? before : count.after();
-        double value = after + (drawn - before);
+        double value = count.after() + (drawn - before);
         if (CountSteps.isStep(0, Math.min(Math.min(drawn, before), Math.abs(drawn - before)), tolerance)) {
-            value = drawn * after / before;
+            value = drawn * count.after() / before;
+        }
+        if (count.overhead() || count.chance()) {
+            // The count may be anywhere between those of the two builds, so the curve moves no further than it must.
+            value = Math.clamp(scale.getLast().point.value(), Math.min(drawn, value), Math.max(drawn, value));
         }
         Point point = new Point(result.newBuild, result.at, Math.max(Math.min(0, count.after()), value));
-        int index = scales.get(old.reference).size();
+        int index = scale.size();
         add(new Level(old.reference, point, count, tolerance, result.jdk, index, old.index));
     }
 
