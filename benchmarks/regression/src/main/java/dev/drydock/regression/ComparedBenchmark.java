@@ -50,6 +50,13 @@ public record ComparedBenchmark(
         return version.find() ? Optional.of(Integer.valueOf(version.group(1))) : Optional.empty();
     }
 
+    /** Returns true if it rests on so few pairs that all forks of a build may have been unusual. */
+    public boolean hasFewPairs() {
+        return time.map(Change::pairs)
+                .filter(pairs -> !pairs.isEmpty() && pairs.size() < ComparedForks.FEWEST)
+                .isPresent();
+    }
+
     /** Returns the changes of the score and of its parts. */
     public Stream<Change> changes() {
         return Stream.concat(time.stream(), parts.values().stream());

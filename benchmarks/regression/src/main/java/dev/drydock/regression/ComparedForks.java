@@ -13,6 +13,9 @@ import java.util.stream.Stream;
  * @param after those of the new one
  */
 public record ComparedForks(List<Double> before, List<Double> after) {
+    /** Fewer forks than these may all show a change, or hide one, by chance. */
+    public static final int FEWEST = 3;
+
     /** Standard deviations that confirm a change. The 99 % quantile would be too low, because the test is repeated after each fork. */
     private static final double DEVIATIONS = 3.6;
 

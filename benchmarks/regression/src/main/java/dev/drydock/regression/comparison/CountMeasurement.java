@@ -5,6 +5,7 @@ import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.ComparedBenchmark.Count;
+import dev.drydock.regression.ComparedForks;
 import dev.drydock.regression.Race;
 import dev.drydock.regression.Round;
 import dev.drydock.regression.comparison.BenchmarkOutcome.Compared;
@@ -16,13 +17,10 @@ import java.util.SortedMap;
 
 /** Compares the exact counts of one benchmark with saved ones. */
 final class CountMeasurement implements Measurement {
-    /** Fewer processes than these may all show a change, or hide one, by chance. */
-    static final int PROCESSES = 3;
-
     private final Race race;
     private final Benchmark benchmark;
     private final int number;
-    private final String oldBuild;
+    private final ComparedBenchmark saved;
     private final ComparisonProgress progress;
     private final ExactCounts counts;
     private final RoundTimes times = new RoundTimes();
@@ -41,7 +39,7 @@ final class CountMeasurement implements Measurement {
         this.race = race;
         this.benchmark = benchmark;
         this.number = number;
-        this.oldBuild = saved.newBuild();
+        this.saved = saved;
         this.progress = progress;
         this.counts = new ExactCounts(benchmark);
         counts.addSaved(saved, origin);
@@ -49,7 +47,7 @@ final class CountMeasurement implements Measurement {
 
     @Override
     public boolean isOpen() {
-        return times.counted() < PROCESSES
+        return times.counted() < ComparedForks.FEWEST
                 || (times.counted() < DecisionRule.DEFAULT_MAX_PAIRS
                         && (counts.bytes().isUnsettled() || counts.bytes().isUnclear()));
     }
@@ -72,7 +70,7 @@ final class CountMeasurement implements Measurement {
 
     @Override
     public int roundsLeft() {
-        return Math.max(1, PROCESSES - times.counted());
+        return Math.max(1, ComparedForks.FEWEST - times.counted());
     }
 
     @Override
@@ -93,11 +91,13 @@ final class CountMeasurement implements Measurement {
         }
         if (isOpen() && isSuspect()) {
             remarks.add("there was no time for further forks to confirm it");
+        } else if (saved.hasFewPairs() && isSuspect()) {
+            remarks.add("the saved result has too few pairs to confirm it");
         }
         return times.counted() == 0
                 ? Optional.empty()
                 : Optional.of(new Compared(
-                        new ComparisonOrigin(oldBuild, origin.newBuild(), origin.machine(), origin.newFiles())
+                        new ComparisonOrigin(saved.newBuild(), origin.newBuild(), origin.machine(), origin.newFiles())
                                 .untimed(
                                         benchmark,
                                         ExactCounts.isDifferentWork(changed)

@@ -7,6 +7,7 @@ import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.ComparedBenchmark.Change;
 import dev.drydock.regression.ComparedBenchmark.Count;
+import dev.drydock.regression.ComparedForks;
 import dev.drydock.regression.ProcessTurn;
 import dev.drydock.regression.Race;
 import dev.drydock.regression.Round;
@@ -223,7 +224,7 @@ final class PairMeasurement implements Measurement {
 
     /** A single process may have been cold, and a counter with few values may be the same in several by chance. */
     private boolean hasUnconfirmedCounts() {
-        return times.counted() < (isComparable() ? CountMeasurement.PROCESSES : DecisionRule.DEFAULT_MIN_PAIRS)
+        return times.counted() < (isComparable() ? ComparedForks.FEWEST : DecisionRule.DEFAULT_MIN_PAIRS)
                 && !counts.changed().isEmpty();
     }
 

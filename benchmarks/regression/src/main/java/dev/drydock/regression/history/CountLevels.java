@@ -39,9 +39,17 @@ final class CountLevels implements Levels {
      * @param tolerance relative change that may be chance
      * @param index its place on the scale
      * @param baseline the index of the level that it was compared with
+     * @param few whether it rests on few pairs
      */
     private record Level(
-            String reference, Point point, Count count, double tolerance, int jdk, int index, int baseline) {
+            String reference,
+            Point point,
+            Count count,
+            double tolerance,
+            int jdk,
+            int index,
+            int baseline,
+            boolean few) {
         double measured() {
             return count.after();
         }
@@ -56,7 +64,9 @@ final class CountLevels implements Levels {
             double more = later.count.ofJmh() - count.ofJmh();
             double ofJmh = Math.clamp(later.measured() - measured(), Math.min(0, more), Math.max(0, more));
             Count change = new Count(measured(), later.measured() - ofJmh, count.mean() || later.count.mean());
-            List<Double> forks = ComparedForks.of(later.count).stream().map(fork -> fork - ofJmh).toList();
+            List<Double> forks = ComparedForks.of(later.count).stream()
+                    .map(fork -> fork - ofJmh)
+                    .toList();
             return jdk == later.jdk
                     && (isVague() || later.isVague())
                     && !(CountSteps.isStep(change.before(), change.after(), Math.min(tolerance, later.tolerance))
@@ -68,16 +78,16 @@ final class CountLevels implements Levels {
         }
     }
 
-    private record Counted(String oldBuild, String newBuild, String at, int jdk, Count count) {}
+    private record Counted(String oldBuild, String newBuild, String at, int jdk, Count count, boolean few) {}
 
     CountLevels(Benchmark benchmark, String name) {
         this.benchmark = benchmark;
         this.name = name;
     }
 
-    /** Adds a result. */
-    void add(String oldBuild, String newBuild, String at, int jdk, Count count) {
-        counts.add(new Counted(oldBuild, newBuild, at, jdk, count));
+    /** Adds a result, which may rest on few pairs. */
+    void add(String oldBuild, String newBuild, String at, int jdk, Count count, boolean few) {
+        counts.add(new Counted(oldBuild, newBuild, at, jdk, count, few));
     }
 
     @Override
@@ -97,7 +107,7 @@ final class CountLevels implements Levels {
                                 at -> scale.get(at).tolerance,
                                 at -> scale.get(at).baseline,
                                 (earlier, later, since) -> isAlike(scale.get(earlier), scale.get(later), since)),
-                        IntStream.range(1, scale.size()).anyMatch(at -> mayRise(scale.get(at - 1), scale.get(at)))))
+                        IntStream.range(1, scale.size()).anyMatch(at -> isUnsettled(scale, at))))
                 .toList();
     }
 
@@ -106,8 +116,24 @@ final class CountLevels implements Levels {
         return !(later.hasChanged() && later.baseline >= since) && earlier.isLike(later);
     }
 
-    private static boolean mayRise(Level previous, Level next) {
-        return next.count.chance() && next.measured() > next.count.before() && !previous.isLike(next);
+    private static boolean isUnsettled(List<Level> scale, int at) {
+        Level previous = scale.get(at - 1);
+        Level next = scale.get(at);
+        boolean mayRise = next.count.chance() && next.measured() > next.count.before();
+        boolean mayBeLuck = next.few
+                && CountSteps.isStep(previous.point.value(), next.point.value(), next.tolerance)
+                && !(agree(scale, at - ComparedForks.FEWEST) && agree(scale, at));
+        return (mayRise || mayBeLuck) && !previous.isLike(next);
+    }
+
+    /** Returns true if enough results from this index on have the same count to make up for their few forks. */
+    private static boolean agree(List<Level> scale, int from) {
+        int until = from + ComparedForks.FEWEST;
+        return from >= 0
+                && until <= scale.size()
+                && scale.subList(from, until).stream()
+                        .noneMatch(
+                                each -> CountSteps.isStep(scale.get(from).measured(), each.measured(), each.tolerance));
     }
 
     /**
@@ -169,7 +195,7 @@ final class CountLevels implements Levels {
                     .map(fork -> fork - count.after() + count.before())
                     .toList();
             Count own = new Count(count.before(), count.before(), count.mean(), false, 0, false, forks, count.ofJmh());
-            add(new Level(result.oldBuild, first, own, tolerance, result.jdk, 0, 0));
+            add(new Level(result.oldBuild, first, own, tolerance, result.jdk, 0, 0, result.few));
         }
         Level old = levels.get(result.oldBuild);
         boolean changed = old.jdk != result.jdk
@@ -189,8 +215,7 @@ final class CountLevels implements Levels {
             value = Math.clamp(scale.getLast().point.value(), Math.min(drawn, value), Math.max(drawn, value));
         }
         Point point = new Point(result.newBuild, result.at, Math.max(Math.min(0, count.after()), value));
-        int index = scale.size();
-        add(new Level(old.reference, point, count, tolerance, result.jdk, index, old.index));
+        add(new Level(old.reference, point, count, tolerance, result.jdk, scale.size(), old.index, result.few));
     }
 
     /** Adds a point. Its build stays on its first scale. */

@@ -92,7 +92,7 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
                     .forEach((name, count) -> ((CountLevels) quantities.computeIfAbsent(
                                     Curve.isTime(name) ? "counted " + name : name,
                                     any -> new CountLevels(benchmark, name)))
-                            .add(oldBuild, newBuild, result.at(), jdk, count));
+                            .add(oldBuild, newBuild, result.at(), jdk, count, result.hasFewPairs()));
         }
 
         private String firstName(String build) {
