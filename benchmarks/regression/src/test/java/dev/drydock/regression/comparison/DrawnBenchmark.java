@@ -86,8 +86,8 @@ record DrawnBenchmark(
     }
 
     /** Returns a benchmark whose lowest turns are steady, but whose bursts differ between forks. */
-    static DrawnBenchmark withVaryingBursts(int seed) {
-        return new DrawnBenchmark(seed, 400, 20_000, 1, 0, 0, 0, 0, 1, 0.2, 0, 1, 0.005, Quantity.NOTHING, 0);
+    static DrawnBenchmark withVaryingBursts(int seed, double scatter) {
+        return new DrawnBenchmark(seed, 400, 20_000, 1, 0, 0, 0, 0, 1, scatter, 0, 1, 0.005, Quantity.NOTHING, 0);
     }
 
     /** Returns a benchmark with a new object that the compiler still removes in some forks. */
@@ -97,10 +97,18 @@ record DrawnBenchmark(
 
     /** Returns the same benchmark with a share of its speed. */
     DrawnBenchmark atSpeed(double share) {
-        int done = (int) Math.ceil(share * operations);
+        return with(bytes, (int) Math.ceil(share * operations));
+    }
+
+    /** Returns the same benchmark with other bytes. */
+    DrawnBenchmark withBytes(double other) {
+        return with(other, operations);
+    }
+
+    private DrawnBenchmark with(double allocated, int done) {
         return new DrawnBenchmark(
                 seed,
-                bytes,
+                allocated,
                 done,
                 threads,
                 lucky,
@@ -160,20 +168,21 @@ record DrawnBenchmark(
         /** A fork of a comparison. */
         List<ProcessTurn> optimized(int side) {
             double luck = random.nextDouble();
-            return turns(side, luck < lucky ? 1 - removed : luck < lucky + cold ? 1.1 : 1, 1, 1, TURNS);
+            return turns(side, luck < lucky ? 1 - removed : luck < lucky + cold ? 1.1 : 1, 1, 1, TURNS, 1);
         }
 
         /** The short fork of --counts, which has no optimizing compiler. */
         List<ProcessTurn> brief() {
-            return turns(0, 1, 1, 1, 2);
+            return turns(0, 1, 1, 1, 2, 1);
         }
 
         /** The long fork of --counts. */
         List<ProcessTurn> lengthy() {
-            return turns(0, 1, 5, 15, 1);
+            return turns(0, 1, 5, 15, 1, 0.05);
         }
 
-        private List<ProcessTurn> turns(int side, double level, int warmups, int warmupLength, int measured) {
+        private List<ProcessTurn> turns(
+                int side, double level, int warmups, int warmupLength, int measured, double measuredLength) {
             double change = spared > 0 && random.nextDouble() < spared ? 1 : factor(Quantity.BYTES);
             double own = bytes * change * level * random.nextGaussian(1, scatter);
             double bursts = burstScatter > 0 ? burst * random.nextGaussian(1, burstScatter) : burst;
@@ -183,12 +192,12 @@ record DrawnBenchmark(
             int burstTurn = warmups + random.nextInt(TURNS);
             List<ProcessTurn> turns = new ArrayList<>();
             for (int i = 0; i < warmups + measured; i++) {
-                int length = i < warmups ? warmupLength : 1;
+                double length = i < warmups ? warmupLength : measuredLength;
                 double time = slowness * random.nextGaussian(1, 0.01);
                 long done = (long) Math.ceil(length * operations / time);
                 double nanos = time * 20e6 / operations;
-                double more =
-                        (i == 0 ? 1 : i == 1 ? 0.05 : 0) + (length > 1 ? bursts : i == burstTurn ? TURNS * bursts : 0);
+                double more = (i == 0 ? 1 : i == 1 ? 0.05 : 0)
+                        + (length > 1 ? bursts : i == burstTurn && length == 1 ? TURNS * bursts : 0);
                 turns.add(new ProcessTurn(
                         side,
                         i < warmups,

@@ -12,6 +12,8 @@ import dev.drydock.regression.comparison.DrawnBenchmark.Forks;
 import dev.drydock.regression.comparison.DrawnBenchmark.Quantity;
 import dev.drydock.regression.counts.AcceptedCounts;
 import dev.drydock.regression.counts.CountFinding;
+import dev.drydock.regression.counts.Counted;
+import dev.drydock.regression.counts.Counts;
 import dev.drydock.regression.counts.CountsCheck;
 import dev.drydock.regression.decision.DecisionRule;
 import dev.drydock.regression.history.Curve;
@@ -24,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -133,7 +136,7 @@ class GeneratedForksTest {
     void savedCountsAllowForForksThatDiffer() {
         for (int seed = 0; seed < Integer.getInteger("benchmarks", 250); seed++) {
             for (DrawnBenchmark each :
-                    List.of(DrawnBenchmark.withVaryingBursts(seed), DrawnBenchmark.withSparedForks(seed))) {
+                    List.of(DrawnBenchmark.withVaryingBursts(seed, 0.2), DrawnBenchmark.withSparedForks(seed))) {
                 drawn = each;
                 Compared earlier = compare(0, drawn.forks(false, 2), drawn.forks(false, 3));
                 Answer answer = answer(sinceSaved(earlier, drawn.forks(true, 1)), Quantity.BYTES);
@@ -150,7 +153,7 @@ class GeneratedForksTest {
     void aHistoryBlamesNoLaterBuild() throws IOException {
         for (int seed = 0; seed < Integer.getInteger("benchmarks", 250); seed++) {
             drawn = switch (seed % 5) {
-                case 0 -> DrawnBenchmark.withVaryingBursts(seed);
+                case 0 -> DrawnBenchmark.withVaryingBursts(seed, 0.2);
                 case 1 -> DrawnBenchmark.withTwoLevels(seed);
                 default -> DrawnBenchmark.of(seed);
             };
@@ -192,6 +195,105 @@ class GeneratedForksTest {
             }
         }
         assertRare();
+    }
+
+    /** The rise of the first build is far beyond noise. Later builds are equal, or the third has the drawn change. */
+    @Test
+    void aHistoryJudgesBuildsThatWereNotComparedWithEachOther() throws IOException {
+        for (int seed = 0; seed < Integer.getInteger("benchmarks", 250); seed++) {
+            drawn = switch (seed % 3) {
+                case 0 -> DrawnBenchmark.withSparedForks(seed);
+                case 1 -> DrawnBenchmark.withTwoLevels(seed);
+                default -> DrawnBenchmark.of(seed);
+            };
+            DrawnBenchmark old = drawn.withBytes(drawn.bytes() / 4);
+            List<Compared> results = IntStream.rangeClosed(1, 3)
+                    .mapToObj(build -> compare(0, build, old.forks(false, build), drawn.forks(build == 3, 4 + build)))
+                    .toList();
+            Curve curve = curveOfBytes(results);
+            if (results.getFirst().hasWorseCounts()) {
+                count("step at an equal build", answer(curve, "c2").isChange());
+                if (drawn.isClear(Quantity.BYTES) && drawn.hasSteadyBytes() && drawn.operations() > 200) {
+                    count("missed step", answer(curve, "c3") != Answer.of(drawn.size()));
+                }
+            }
+        }
+        assertRare();
+    }
+
+    /** Bursts fall into every long turn, where they look like fewer bytes of JMH. */
+    @Test
+    void acceptedBytesBesideBurstsDoNotDependOnTheMachine() {
+        for (int seed = 0; seed < Integer.getInteger("benchmarks", 250); seed++) {
+            drawn = DrawnBenchmark.withVaryingBursts(seed, 0.2).withBytes(24).atSpeed(0.02);
+            DrawnBenchmark slow = drawn.atSpeed(0.25);
+            AcceptedCounts none = new AcceptedCounts(0, List.of());
+            AcceptedCounts file = accept(none, drawn.forks(false, 0));
+            count("slower", !(check(file, slow.forks(false, 1), false) instanceof CountFinding.Same));
+            AcceptedCounts ofSlow = accept(none, slow.forks(false, 2));
+            // A burst may leave only a cold turn, so that the bytes are said to vary.
+            if (ofSlow.of(BENCHMARK).orElseThrow().varying().isEmpty()) {
+                CountFinding rise = check(ofSlow, drawn.withBytes(28).forks(false, 3), false);
+                count("rise on a faster one", !(rise instanceof CountFinding.Changed));
+            }
+            // Earlier releases accepted JMH's bytes too.
+            Counts inflated = new Counts(new TreeMap<>(Map.of("bytes", 28.0, "hits", 100.0)), new TreeSet<>());
+            AcceptedCounts older = new AcceptedCounts(JDK, List.of(new Counted(BENCHMARK, inflated)));
+            count("older file", !(check(older, slow.forks(false, 4), false) instanceof CountFinding.Same));
+        }
+        assertRare();
+    }
+
+    @Test
+    void meansThatScatterAreNoStep() throws IOException {
+        for (int seed = 0; seed < Integer.getInteger("benchmarks", 250); seed++) {
+            drawn = DrawnBenchmark.withVaryingBursts(seed, 0.4);
+            List<Compared> results = IntStream.range(0, 3)
+                    .mapToObj(old -> compare(old, old + 1, drawn.forks(false, old), drawn.forks(false, 4 + old)))
+                    .toList();
+            count("chain", !curveOfBytes(results).steps().isEmpty());
+        }
+        assertRare();
+    }
+
+    /** A budget or -f may end any comparison early. It is then repeated, before or after a whole one. */
+    @Test
+    void fewPairsGiveNoFirmWrongAnswer() throws IOException {
+        for (int seed = 0; seed < Integer.getInteger("benchmarks", 250); seed++) {
+            drawn = DrawnBenchmark.withSparedForks(seed);
+            Compared six = compare(0, 1, drawn.forks(false, 0), drawn.forks(true, 1), DecisionRule.of(0.5, 6));
+            List<Double> forks = six.result().counts().get(AllocatedBytes.NAME).forks();
+            if (forks.stream().filter(fork -> fork < 1.01 * drawn.bytes()).count() < 3) {
+                count("most forks rise, but it passes", answer(six, Quantity.BYTES) == Answer.SAME);
+            }
+            Compared whole = compare(0, 1, drawn.forks(false, 2), drawn.forks(true, 3));
+            Compared next = compare(1, 2, drawn.forks(true, 4), drawn.forks(true, 5));
+            if (whole.hasWorseCounts()
+                    && six.result().counts().get(AllocatedBytes.NAME).chance()) {
+                Curve late = curveOfBytes(List.of(six, whole, next));
+                count(
+                        "a build is blamed after itself",
+                        late.steps().stream()
+                                .anyMatch(step -> !late.before(step).build().equals("c0")));
+                Curve early = curveOfBytes(List.of(whole, six, next));
+                count(
+                        "the curve dips",
+                        early.points().getLast().value() < early.points().get(1).value() - 1);
+            }
+            Compared one = compare(0, 1, drawn.forks(true, 6), drawn.forks(true, 7), DecisionRule.of(0.5, 1));
+            Compared since = sinceSaved(one, drawn.forks(true, 8));
+            count("saved pair", since.hasWorseCounts() && since.reasons().isEmpty());
+            Curve curve = curveOfBytes(List.of(one));
+            count("history of a pair", !curve.steps().isEmpty() && !curve.unsettled());
+        }
+        assertRare();
+    }
+
+    private static Answer answer(Curve curve, String build) {
+        return Answer.of(curve.steps().stream()
+                .filter(step -> curve.since(step).build().equals(build))
+                .mapToDouble(step -> step.after() - step.before())
+                .sum());
     }
 
     private Curve curveOfBytes(List<Compared> results) throws IOException {
