@@ -117,6 +117,7 @@ final class Replay {
     /** Adds whether the backlog of an open loop kept growing, or the group collapsed. */
     void measureOverload(long end, TrialData.Layout clients, Map<String, Double> measures) {
         List<FaultBand> all = new ArrayList<>(course.bands(end));
+        all.removeIf(band -> band.disruption().target() == Disruption.Target.SERVERS);
         operations
                 .flatMap(each -> clients.spike().apply(rate -> each.fallsShortOf(rate, 0)))
                 .ifPresent(all::add);

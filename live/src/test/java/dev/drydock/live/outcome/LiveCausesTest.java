@@ -170,6 +170,19 @@ class LiveCausesTest {
         assertThat(trial.measures()).containsEntry(Measures.OVERLOADED, overloaded);
     }
 
+    /** Ten writes arrive each second, and five are answered. */
+    @ParameterizedTest
+    @CsvSource({"DOWN", "PAUSED"})
+    void noServerExplainsTheBacklogOfAGroup(ControllerAction.What fault) {
+        action(0, fault, "api-s1", "");
+
+        TrialRecord trial = group(LongStream.range(0, 200)
+                .mapToObj(each -> write(100 * each, 100 * each, 200 * each + 10, Outcome.OK))
+                .toArray(Attempted[]::new));
+
+        assertThat(trial.measures()).containsEntry(Measures.OVERLOADED, 1.0);
+    }
+
     @Test
     void equalFaultsThatOverlapLastUntilTheSecondEnds() {
         action(1, ControllerAction.What.FAULT, "-", "network");
