@@ -2,6 +2,7 @@ package dev.drydock.live.outcome;
 
 import dev.drydock.live.outcome.TrialData.Attempted;
 import dev.drydock.record.Action;
+import dev.drydock.record.FaultBand;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
 import dev.drydock.record.cause.Term;
@@ -18,7 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Replays the failed attempts of a live trial's operations, beside the events of the group, to find their causes. */
 final class OperationReplay {
@@ -143,6 +146,22 @@ final class OperationReplay {
                                 attempted.endedNanos() - attempted.operation().intendedNanos()))
                 .forEach((cause, nanos) -> times.merge(causes.term(cause), nanos, Long::sum));
         return times;
+    }
+
+    /** Returns the times of the operations that mostly waited for trouble to pass. Trouble that stays counts only if no node can answer. */
+    Stream<FaultBand> troubles(long end) {
+        return heldUp.keySet().stream()
+                .filter(each -> each.operation().intendedNanos() < end)
+                .filter(each -> spentMostOn(
+                        each, each.endedNanos() < end ? OperationCause::isTrouble : OperationCause::isOfWholeGroup))
+                .map(each -> new FaultBand("fault", each.operation().intendedNanos(), each.endedNanos()));
+    }
+
+    private boolean spentMostOn(Attempted attempted, Predicate<OperationCause> causes) {
+        return heldUp.get(attempted).entrySet().stream()
+                        .mapToLong(part -> causes.test(part.getKey()) ? part.getValue() : -part.getValue())
+                        .sum()
+                > 0;
     }
 
     /** Returns true if the last operation without success was given up by its server. */

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Replays the events of a live trial in order to the same classes that measure a simulated one. */
 final class Replay {
@@ -46,6 +47,8 @@ final class Replay {
     final Optional<OperationReplay> attempts;
     private final Map<String, Integer> bands = new HashMap<>();
     private final List<OpenFault> faults = new ArrayList<>();
+    /** The faults that were over by the end of the load, and whose delays cannot be seen from outside. */
+    private final List<FaultBand> passed = new ArrayList<>();
     /** By {@link ControllerAction#instant}: when its last disturbance of the group began. */
     private final Map<Long, Long> applied = new HashMap<>();
     /** The reasons of the nodes that have halted although no disk had a fault. */
@@ -172,10 +175,9 @@ final class Replay {
         return !nodes.isEmpty() && condition.trouble(now) != null;
     }
 
-    /** Returns the faults of the group that were over by the end of the load. */
+    /** Returns the times in which the group can have held up its callers by more than a lack of capacity. */
     List<FaultBand> passing(long end) {
-        return course.bands(end).stream()
-                .filter(band -> band.untilNanos() < end && band.disruption().target() != Disruption.Target.SERVERS)
+        return Stream.concat(passed.stream(), attempts.stream().flatMap(each -> each.troubles(end)))
                 .toList();
     }
 
@@ -318,7 +320,9 @@ final class Replay {
 
     private void ends(long now, OpenFault fault) {
         faults.remove(fault);
-        layout.faults.remove(fault.began());
+        if (layout.faults.remove(fault.began()) && now < endNanos) {
+            passed.add(new FaultBand("fault", Math.max(0, fault.began().nanos() - beganNanos), now));
+        }
         course.close(now, fault.band());
         if (hitsGroup(fault.began())) {
             lastDisturbance = Math.max(lastDisturbance, now);

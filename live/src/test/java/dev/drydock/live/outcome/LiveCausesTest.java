@@ -183,6 +183,33 @@ class LiveCausesTest {
         assertThat(trial.measures()).containsEntry(Measures.OVERLOADED, 1.0);
     }
 
+    /** Ten requests arrive each second. The service answers five, or all that the group lets it. */
+    @ParameterizedTest
+    @CsvSource({
+        "n3, 0, 19500, true, 1",
+        "n2 n3, 9000, 19000, false, 0",
+        "n2 n3, 9000, 25000, false, 0",
+        "n2 n3, 16000, 17000, true, 1"
+    })
+    void onlyFaultsThatHoldUpItsCallsExplainTheBacklogOfAService(
+            String paused, long from, long until, boolean tooSlow, double overloaded) {
+        for (String node : paused.split(" ", -1)) {
+            action(from, ControllerAction.What.PAUSED, node, "");
+            action(until, ControllerAction.What.RESUMED, node, "");
+        }
+        List<Request> requests = new ArrayList<>();
+        List<Attempted> writes = new ArrayList<>();
+        for (long at = 0; at < 20_000; at += 100) {
+            long sent = tooSlow ? 2 * at : at;
+            long answered = 10 + (paused.contains("n2") && sent >= from ? Math.max(sent, until) : sent);
+            writes.add(write(sent, sent, answered, Outcome.OK));
+            requests.add(request(at, at, answered, Ended.OK, 200));
+        }
+        calling("api", List.of(), requests.toArray(Request[]::new));
+
+        assertThat(group(writes.toArray(Attempted[]::new)).measures()).containsEntry(Measures.OVERLOADED, overloaded);
+    }
+
     @Test
     void equalFaultsThatOverlapLastUntilTheSecondEnds() {
         action(1, ControllerAction.What.FAULT, "-", "network");

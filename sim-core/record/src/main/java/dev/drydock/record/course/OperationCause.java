@@ -68,6 +68,21 @@ public enum OperationCause {
         return kind.row().name();
     }
 
+    /** Returns true for what a working group does not make its clients wait for, whatever its load. */
+    public boolean isTrouble() {
+        return compareTo(PROCESSOR) < 0 && !isQueue();
+    }
+
+    /** Returns true for a trouble during which no node can answer. */
+    public boolean isOfWholeGroup() {
+        return compareTo(LAGGING_TARGET) <= 0;
+    }
+
+    /** Returns true for a wait that grows with the load. */
+    public boolean isQueue() {
+        return this == PROCESSOR || this == BANDWIDTH || this == WINDOW;
+    }
+
     /** Returns true for a wait for a processor, a disk or a link that has too much to do. */
     public boolean isOverload() {
         return switch (this) {

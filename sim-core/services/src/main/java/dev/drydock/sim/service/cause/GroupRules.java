@@ -33,8 +33,8 @@ public final class GroupRules {
     public List<FaultBand> passing() {
         return troubles.stream()
                 .filter(spell -> spell.until() < end
-                        || waits.largest(List.of(spell), GroupWaits::isTrouble)
-                                .filter(GroupWaits::isOfWholeGroup)
+                        || waits.largest(List.of(spell), OperationCause::isTrouble)
+                                .filter(OperationCause::isOfWholeGroup)
                                 .isPresent())
                 .map(spell -> new FaultBand("fault", spell.from(), spell.until()))
                 .toList();
@@ -56,8 +56,8 @@ public final class GroupRules {
     }
 
     private Optional<Term> holdingUp(LossTimes times) {
-        return during(troubles, GroupWaits::isTrouble, times)
-                .or(() -> during(queues, GroupWaits::isQueue, times))
+        return during(troubles, OperationCause::isTrouble, times)
+                .or(() -> during(queues, OperationCause::isQueue, times))
                 .map(cause -> RequestKind.THE_GROUP.of(waits.terms.apply(cause)));
     }
 
@@ -123,8 +123,8 @@ public final class GroupRules {
                         && losses.arrived(0) <= spell.drained()
                         && (inGroup ? !queuedBefore(spell) : servedMoreAfter(spell, losses)))
                 .flatMap(spell -> waits
-                        .largest(List.of(spell), GroupWaits::isOfWholeGroup)
-                        .or(() -> waits.largest(List.of(spell), GroupWaits::isTrouble))
+                        .largest(List.of(spell), OperationCause::isOfWholeGroup)
+                        .or(() -> waits.largest(List.of(spell), OperationCause::isTrouble))
                         .stream())
                 .findFirst()
                 .map(waits.terms);

@@ -54,21 +54,6 @@ final class GroupWaits {
         this.workPerCall = workPerCall;
     }
 
-    /** Returns true for what a working group does not make its clients wait for, whatever its load. */
-    static boolean isTrouble(OperationCause cause) {
-        return cause.compareTo(OperationCause.PROCESSOR) < 0 && !isQueue(cause);
-    }
-
-    /** Returns true for a trouble during which no node can answer. */
-    static boolean isOfWholeGroup(OperationCause cause) {
-        return cause.compareTo(OperationCause.LAGGING_TARGET) <= 0;
-    }
-
-    /** Returns true for a wait that grows with the load. */
-    static boolean isQueue(OperationCause cause) {
-        return cause == OperationCause.PROCESSOR || cause == OperationCause.BANDWIDTH || cause == OperationCause.WINDOW;
-    }
-
     /** Spreads each part of a call's time evenly over the call. */
     void add(long began, long now, Trail time) {
         if (began / interval < intervals) {
@@ -103,7 +88,7 @@ final class GroupWaits {
         double ordinary = 0;
         double work = 0;
         for (int at = 0; at < intervals; at++) {
-            ordinary += sum(at, cause -> !isTrouble(cause) && !isQueue(cause));
+            ordinary += sum(at, cause -> !cause.isTrouble() && !cause.isQueue());
             work += begun[at] * workPerCall;
         }
         return 1 + ordinary / Math.max(1, work);
@@ -111,12 +96,12 @@ final class GroupWaits {
 
     /** Returns the times in which the group had trouble, in order. */
     List<Spell> troubles() {
-        return spells(GroupWaits::isTrouble, 0);
+        return spells(OperationCause::isTrouble, 0);
     }
 
     /** Returns the times in which calls queued in the group, in order. */
     List<Spell> queues() {
-        return spells(GroupWaits::isQueue, QUEUE);
+        return spells(OperationCause::isQueue, QUEUE);
     }
 
     private List<Spell> spells(Predicate<OperationCause> which, int calls) {

@@ -18,8 +18,8 @@ final class StormRules {
         ServiceCauses service = blame.owner;
         RequestBlame root = root(blame);
         boolean inGroup = switch (root.what) {
-            case Blamed.InGroup in -> GroupWaits.isQueue(in.cause());
-            case Blamed.LostInGroup lost -> GroupWaits.isQueue(lost.cause());
+            case Blamed.InGroup in -> in.cause().isQueue();
+            case Blamed.LostInGroup lost -> lost.cause().isQueue();
             default -> false;
         };
         if (!service.undisturbed || !(inGroup || root.is(TimeUse.QUEUE))) {
