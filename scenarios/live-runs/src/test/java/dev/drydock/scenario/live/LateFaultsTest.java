@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.engine.Timer;
 import dev.drydock.engine.World;
+import dev.drydock.engine.server.ServerMeans;
 import dev.drydock.live.conduct.InjectedFaults;
 import dev.drydock.live.conduct.RunPlan;
 import dev.drydock.protocol.balance.Randomness;
 import dev.drydock.sim.Simulation;
+import dev.drydock.sim.fault.RecurringFaults;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -16,10 +21,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LateFaultsTest {
     private static final long SECOND = 1_000_000_000L;
 
-    private record Behind(Simulation clock, long nanos) implements World {
+    private record Behind(Simulation clock, LongSupplier nanos) implements World {
+        Behind(Simulation clock, long nanos) {
+            this(clock, () -> nanos);
+        }
+
         @Override
         public long now() {
-            return clock.now() + (clock.now() < 5 * SECOND ? 0 : nanos);
+            return clock.now() + (clock.now() < 5 * SECOND ? 0 : nanos.getAsLong());
         }
 
         @Override
@@ -80,16 +89,42 @@ class LateFaultsTest {
                 .contains("was delayed");
     }
 
+    @Test
+    void aFaultOfServersThatTakesUntilAfterTheLoadToApplyIsMissing() {
+        var ofApi = serverFaults("{ at: 6s, pause: s1 }");
+        Simulation clock = new Simulation(1);
+        AtomicLong behind = new AtomicLong();
+        ofApi.start(new Behind(clock, behind::get), changed -> behind.set(15 * SECOND));
+        clock.runUntil(20 * SECOND);
+
+        assertThat(ofApi.tooLate()).singleElement().asString().contains("was delayed");
+    }
+
+    @Test
+    void delaysOfRepeatedFaultsOfServersDoNotAddUp() {
+        var ofApi = serverFaults("{ at: 1s, every: 1s, for: 100ms, pause: s1 }");
+        Simulation clock = new Simulation(1);
+        // The controller loses a tenth of its time.
+        ofApi.start(new Behind(clock, () -> clock.now() / 9), changed -> {});
+        clock.runUntil(20 * SECOND);
+
+        assertThat(ofApi.bands()).hasSize(19);
+    }
+
     private static List<String> missingOfServers(String faults, long behind) {
-        var ofApi = plan(
-                        "services: { api: { traffic: {}, balancer: { policy: random },",
-                        "  servers: { count: 9, faults: [" + faults + "] } } }")
-                .serverFaults()
-                .get("api");
+        var ofApi = serverFaults(faults);
         Simulation clock = new Simulation(1);
         ofApi.start(new Behind(clock, behind), changed -> {});
         clock.runUntil(20 * SECOND);
         return ofApi.tooLate();
+    }
+
+    private static RecurringFaults<?, ServerMeans> serverFaults(String faults) {
+        return plan(
+                        "services: { api: { traffic: {}, balancer: { policy: random },",
+                        "  servers: { count: 9, faults: [" + faults + "] } } }")
+                .serverFaults()
+                .get("api");
     }
 
     private static RunPlan plan(String... lines) {

@@ -153,7 +153,7 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> {
             F fault = faults.get(i);
             RandomStream random = streams.get(i);
             long at = fault.at().sample(random);
-            Series series = new Series(fault, random, fault.at().variance() == 0 ? at : 0);
+            Series series = new Series(fault, random, at);
             all.add(series);
             if (at == 0) {
                 series.begin();
@@ -172,14 +172,17 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> {
         /** When it is planned to happen first; 0 if that is random. */
         private final long atNanos;
 
-        Series(F fault, RandomStream random, long atNanos) {
-            this.atNanos = atNanos;
+        /** Planned start of the next occurrence; a live run may be late. */
+        private long due;
+
+        Series(F fault, RandomStream random, long due) {
+            this.due = due;
+            this.atNanos = fault.at().variance() == 0 ? due : 0;
             this.fault = fault;
             this.random = random;
         }
 
         private void begin() {
-            start.began(world.now(), true);
             List<Integer> hit = select(fault, random);
             String what = text(fault, names(hit));
             Occurrence occurrence = new Occurrence(fault, what, world.now());
@@ -195,11 +198,13 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> {
                     }));
             fault.every().ifPresent(every -> {
                 long gap = Math.max(1, every.sample(random));
-                if (world.now() + gap < end) {
-                    timer.arm(gap);
+                if (gap < end - due && world.now() < end) {
+                    due += gap;
+                    timer.arm(Math.max(0, due - world.now()));
                 }
             });
             occurrence.undo = RecurringFaults.this.begin(fault, hit, what);
+            start.began(world.now(), true);
         }
     }
 
