@@ -111,6 +111,16 @@ class VerdictTwinsTest {
 
     @Test
     void theCallsOfAFrozenServerAreAnswered() {
+        assertCallsAreAnswered("{ timeout: 500ms }");
+    }
+
+    @Test
+    @Tag("long")
+    void theCallsOfAFrozenServerAreAnsweredWhileItsClientsWaitInVain() {
+        assertCallsAreAnswered("{ tell: false }");
+    }
+
+    private void assertCallsAreAnswered(String caller) {
         assertTwins("""
                 duration: 4s
                 services:
@@ -119,11 +129,11 @@ class VerdictTwinsTest {
                     work: 1ms
                     servers: { faults: [{ at: 3.7s, pause: s1 }] }
                     balancer: { policy: random }
-                    caller: { timeout: 500ms }
+                    caller: %s
                     calls: [{ service: db }]
                   db: { work: 3s, servers: { cores: 8 }, balancer: { policy: random } }
-                expect: [db.lost < 1%]
-                """, Verdict.Status.HELD);
+                expect: [db.lost < 1%%]
+                """.formatted(caller), Verdict.Status.HELD);
     }
 
     /** Requests are lost once they are five times as old as the slowest answer. */
