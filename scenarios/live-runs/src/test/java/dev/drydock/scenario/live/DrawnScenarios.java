@@ -21,22 +21,34 @@ final class DrawnScenarios {
 
     /** Returns a scenario in which each service is on a line of its own. */
     static String of(long seed) {
-        return "scenario: drawn " + seed + "\nduration: 7s\nmeasure: { warmup: 1s }\n"
-                + new DrawnScenarios(seed).system() + "\n";
+        return "scenario: drawn " + seed + "\nduration: 7s\n" + new DrawnScenarios(seed).system() + "\n";
     }
 
     private String system() {
-        return switch (random.nextInt(6)) {
+        int kind = random.nextInt(7);
+        return "measure: "
+                + map(one("warmup: 1s", "warmup: 1s", "warmup: 2s"), kind < 3 ? "" : rarely("start: running")) + "\n"
+                + parts(kind);
+    }
+
+    private String parts(int kind) {
+        return switch (kind) {
             case 0, 1 -> "services:\n  api: " + service(traffic());
             case 2 -> "services:\n  api: " + service(traffic() + ", " + calls()) + "\n  db: " + service("");
             // Each live server has a client of its own, which changes whom it asks in a group without a leader.
             case 3 ->
                 group(one("raft", "multi-paxos"), "") + "\nservices:\n  api: "
                         + service(traffic() + ", calls: [{ service: group }]");
+            // No constant arrivals: all simulated trials would meet a fault in one phase, and a live one in another.
             default ->
                 group(
                         one("raft", "raft", "multi-paxos", "epaxos", "fast-paxos"),
-                        "arrivals: " + one("{ poisson: 30/s }", "{ closed: { clients: 4, think: 50ms } }"));
+                        "arrivals: "
+                                + one(
+                                        "{ poisson: 30/s }",
+                                        "{ poisson: 10/s }",
+                                        "{ spike: { rate: 15/s, peak: 90/s, at: 2s, for: 1s } }",
+                                        "{ closed: { clients: 4, think: 50ms } }"));
         };
     }
 
@@ -56,20 +68,31 @@ final class DrawnScenarios {
                                 arrivals,
                                 one("timeout: 500ms, giveUp: 2s", "timeout: 1s, giveUp: 1s"),
                                 rarely("clients: { latency: 10ms }", "clients: { contact: nearest }"),
-                                rarely("valueSize: 1KiB")),
-                "faults: ["
-                        + one(
-                                "",
-                                map(
-                                        "at: " + one("2s", "3s"),
-                                        one(
-                                                "crash: n1",
-                                                "for: 2s, pause: n2",
-                                                "for: 2s, isolate: n1",
-                                                "for: 1s, split: [majority]",
-                                                "for: 2s, oneWay: { from: n1, to: n2 }",
-                                                "for: 1s, network: { loss: 100% }")))
-                        + "]");
+                                rarely("valueSize: 1KiB", "keys: { uniform: 2 }"),
+                                rarely("operations: { write: 100% }", "operations: { read: 50%, cas: 50% }")),
+                faults(this::groupFault));
+    }
+
+    private String faults(Supplier<String> fault) {
+        return Stream.generate(fault).limit(random.nextInt(3)).collect(Collectors.joining(", ", "faults: [", "]"));
+    }
+
+    private String groupFault() {
+        String at = "at: " + one("2s", "3s", "5s");
+        if (random.nextInt(8) == 0) {
+            return map(at, "crash: " + one("n1", "n2"));
+        }
+        return map(
+                at,
+                one("for: 1s", "for: 1s", "for: 3s", ""),
+                one(
+                        "pause: " + one("n2", "[n1, n2]"),
+                        "isolate: " + one("n1", "leader", "[n1, n2]"),
+                        "split: [majority]",
+                        "topology: " + one("bridge", "chain"),
+                        "oneWay: { from: n1, to: n2 }",
+                        "clock: n1, jump: 2s",
+                        "network: " + one("{ loss: 100% }", "{ loss: 20% }", "{ slower: 4 }")));
     }
 
     private String traffic() {
@@ -91,6 +114,7 @@ final class DrawnScenarios {
         return one(
                         "calls: [{ service: db }]",
                         "calls: [{ service: db, fanOut: 2, need: 1 }]",
+                        "calls: [{ service: db, need: 0 }]",
                         "calls: [{ service: db }, { service: db }], callOrder: in-turn")
                 + one("", "", ", holdsCore: true");
     }
@@ -126,11 +150,7 @@ final class DrawnScenarios {
                                 "admission: { codel: { target: 40ms, interval: 300ms } }",
                                 "admission: { controlledDelay: { target: 40ms, interval: 300ms } }",
                                 "admission: { lifoAbove: 2 }")),
-                "faults: ["
-                        + Stream.generate(() -> fault(actsCrashes))
-                                .limit(random.nextInt(3))
-                                .collect(Collectors.joining(", "))
-                        + "]");
+                faults(() -> fault(actsCrashes)));
     }
 
     private String fault(boolean actsCrashes) {

@@ -144,7 +144,7 @@ class MeasureTwinsTest {
     private static boolean isKilledOrFrozen(String process, String text) {
         String[] parts = (process.matches("n\\d+") ? "\nfaults-" + process : "  " + process).split("-", 2);
         return parts[parts.length - 1].matches("[ns]\\d+")
-                && Pattern.compile(parts[0] + ":.*(crash|pause): (all|" + parts[1] + ")")
+                && Pattern.compile(parts[0] + ":.*(crash|pause): (all|(\\[[n\\d, ]*)?" + parts[1] + ")")
                         .matcher(text)
                         .find();
     }
