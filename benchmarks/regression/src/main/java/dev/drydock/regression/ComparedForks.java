@@ -22,7 +22,7 @@ public record ComparedForks(List<Double> before, List<Double> after) {
     /** The 99 % quantile. */
     private static final double DEVIATIONS_ONCE = 2.33;
 
-    /** A saved count without forks stands for this many that agreed. */
+    /** A saved count without forks is treated as this many equal ones. */
     private static final int AGREED = 5;
 
     /** Returns the forks of the newer build of a saved count. */

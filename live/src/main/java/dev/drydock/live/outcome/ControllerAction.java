@@ -14,16 +14,6 @@ import dev.drydock.record.Disruption;
  */
 public record ControllerAction(
         long nanos, What what, String subject, String text, Disruption disruption, long instant) {
-    /** Creates an action that is planned together with no other. */
-    public ControllerAction(long nanos, What what, String subject, String text, Disruption disruption) {
-        this(nanos, what, subject, text, disruption, 0);
-    }
-
-    /** Creates an action that begins no such fault. */
-    public ControllerAction(long nanos, What what, String subject, String text) {
-        this(nanos, what, subject, text, null);
-    }
-
     /** The type of an action. */
     public enum What {
         /** The process is gone: killed, or ended by itself. Its restart is reported by the process. */

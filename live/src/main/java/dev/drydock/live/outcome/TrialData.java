@@ -187,18 +187,6 @@ public record TrialData(
             long id,
             long patienceNanos) {
 
-        /** Creates a request with the usual patience. */
-        public Request(
-                long arrivedNanos,
-                long endedNanos,
-                Ended ended,
-                long waitedNanos,
-                int attempts,
-                Optional<Symptom> symptom,
-                long id) {
-            this(arrivedNanos, endedNanos, ended, waitedNanos, attempts, symptom, id, Served.PATIENCE_NANOS);
-        }
-
         /** Returns what is known of it if the run was stopped at this time: later ends can be the work of the stop. */
         public Request stoppedAt(long nanos) {
             return awaitedUntil() <= nanos

@@ -44,7 +44,7 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
     private static final long MOST_WORK_NANOS = 3_600_000_000_000L;
     private static final long DRAWN = -1;
 
-    /** They stand for no request of the scenario, so they are answered even in a silent crash. */
+    /** These are not requests of the scenario, so they are answered even in a silent crash. */
     private static final Set<String> SIDE_PATHS = Set.of(WorkHeaders.REPORT_PATH, WorkHeaders.REPLACED_PATH);
 
     private final Loop loop;

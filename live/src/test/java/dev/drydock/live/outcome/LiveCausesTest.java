@@ -1,5 +1,6 @@
 package dev.drydock.live.outcome;
 
+import static dev.drydock.live.outcome.TrialData.Served.PATIENCE_NANOS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
@@ -48,7 +49,7 @@ class LiveCausesTest {
 
     private void action(long at, ControllerAction.What what, String subject, String text) {
         actions.add(new ControllerAction(
-                BEGAN + at * MILLI, what, subject, text, Disruption.ofNodes(text.replace(" n1", ""), List.of())));
+                BEGAN + at * MILLI, what, subject, text, Disruption.ofNodes(text.replace(" n1", ""), List.of()), 0));
     }
 
     private void leads(long at, String node, long term) {
@@ -330,7 +331,8 @@ class LiveCausesTest {
             String state, long at, Ended ended, int attempts, int status, String server, Broken broken, String cause) {
         Optional<Symptom> symptom = Optional.of(new Symptom(status, server, broken));
 
-        TrialRecord trial = service(state, new Request(at * MILLI, (at + 100) * MILLI, ended, 0, attempts, symptom, 0));
+        TrialRecord trial = service(
+                state, new Request(at * MILLI, (at + 100) * MILLI, ended, 0, attempts, symptom, 0, PATIENCE_NANOS));
 
         assertThat(trial.causes()).singleElement().satisfies(count -> {
             assertThat(count.cause().name()).isEqualTo(cause);
@@ -346,7 +348,8 @@ class LiveCausesTest {
         events.add(new LiveEvent(BEGAN + 1_800 * MILLI, "api-s2", LiveEvent.What.STARTED, "", 0));
         Optional<Symptom> refused = Optional.of(new Symptom(503, "s2", Broken.REFUSED));
 
-        TrialRecord trial = service(next, new Request(1_500 * MILLI, 1_501 * MILLI, Ended.REJECTED, 0, 1, refused, 0));
+        TrialRecord trial = service(
+                next, new Request(1_500 * MILLI, 1_501 * MILLI, Ended.REJECTED, 0, 1, refused, 0, PATIENCE_NANOS));
 
         assertThat(trial.causes()).extracting(count -> count.cause().name()).containsExactly("crashed-server");
     }
@@ -356,8 +359,9 @@ class LiveCausesTest {
     void allServersAreDownOnlyIfNoneCanServe(ServerState state, String cause) {
         action(1_000, ControllerAction.What.CONDITION, "api-s1", state.name());
 
-        TrialRecord trial =
-                service(state, new Request(1_500 * MILLI, 1_501 * MILLI, Ended.UNROUTED, 0, 1, Optional.empty(), 0));
+        TrialRecord trial = service(
+                state,
+                new Request(1_500 * MILLI, 1_501 * MILLI, Ended.UNROUTED, 0, 1, Optional.empty(), 0, PATIENCE_NANOS));
 
         assertThat(trial.causes()).extracting(count -> count.cause().name()).containsExactly(cause);
     }
@@ -376,11 +380,11 @@ class LiveCausesTest {
     void causesAddUpToTheLostRequestsAndTimesToTheLatency() {
         TrialRecord trial = service(
                 ServerState.SILENT,
-                new Request(100 * MILLI, 150 * MILLI, Ended.OK, 40 * MILLI, 1, Optional.empty(), 0),
-                new Request(200 * MILLI, 210 * MILLI, Ended.FAILED, 0, 1, Optional.empty(), 0),
-                new Request(300 * MILLI, 310 * MILLI, Ended.TIMED_OUT, 0, 1, Optional.empty(), 0),
-                new Request(1_500 * MILLI, Long.MAX_VALUE, Ended.TIMED_OUT, 0, 0, Optional.empty(), 0),
-                new Request(21_000 * MILLI, 21_001 * MILLI, Ended.FAILED, 0, 1, Optional.empty(), 0));
+                new Request(100 * MILLI, 150 * MILLI, Ended.OK, 40 * MILLI, 1, Optional.empty(), 0, PATIENCE_NANOS),
+                new Request(200 * MILLI, 210 * MILLI, Ended.FAILED, 0, 1, Optional.empty(), 0, PATIENCE_NANOS),
+                new Request(300 * MILLI, 310 * MILLI, Ended.TIMED_OUT, 0, 1, Optional.empty(), 0, PATIENCE_NANOS),
+                new Request(1_500 * MILLI, Long.MAX_VALUE, Ended.TIMED_OUT, 0, 0, Optional.empty(), 0, PATIENCE_NANOS),
+                new Request(21_000 * MILLI, 21_001 * MILLI, Ended.FAILED, 0, 1, Optional.empty(), 0, PATIENCE_NANOS));
 
         for (String measure : List.of(Measures.ERRORS, Measures.UNFINISHED)) {
             assertThat(trial.causes().stream()
@@ -396,7 +400,15 @@ class LiveCausesTest {
     }
 
     private static Request request(long id, long from, long until, Ended ended, int status) {
-        return new Request(from * MILLI, until * MILLI, ended, 0, 1, Optional.of(new Symptom(status, "s1", null)), id);
+        return new Request(
+                from * MILLI,
+                until * MILLI,
+                ended,
+                0,
+                1,
+                Optional.of(new Symptom(status, "s1", null)),
+                id,
+                PATIENCE_NANOS);
     }
 
     private void calling(String name, List<MadeCall> calls, Request... requests) {
@@ -452,7 +464,8 @@ class LiveCausesTest {
         Optional<Symptom> refused = Optional.of(new Symptom(503, "s2", Symptom.Broken.REFUSED));
 
         TrialRecord trial = service(
-                ServerState.CRASHED, new Request(at * MILLI, (at + 1) * MILLI, Ended.REJECTED, 0, 1, refused, 0));
+                ServerState.CRASHED,
+                new Request(at * MILLI, (at + 1) * MILLI, Ended.REJECTED, 0, 1, refused, 0, PATIENCE_NANOS));
 
         assertThat(trial.causes()).extracting(count -> count.cause().name()).containsExactly(cause);
     }

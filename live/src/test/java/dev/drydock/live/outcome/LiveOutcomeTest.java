@@ -1,5 +1,6 @@
 package dev.drydock.live.outcome;
 
+import static dev.drydock.live.outcome.TrialData.Served.PATIENCE_NANOS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
@@ -150,8 +151,10 @@ class LiveOutcomeTest {
 
     @Test
     void aNodeThatIsStillToReturnIsNotReportedAsGone() {
-        ControllerAction killed = new ControllerAction(BEGAN + 900, ControllerAction.What.DOWN, "n3", "killed");
-        ControllerAction recovering = new ControllerAction(BEGAN + 1_000, ControllerAction.What.RECOVERING, "-", "");
+        ControllerAction killed =
+                new ControllerAction(BEGAN + 900, ControllerAction.What.DOWN, "n3", "killed", null, 0);
+        ControllerAction recovering =
+                new ControllerAction(BEGAN + 1_000, ControllerAction.What.RECOVERING, "-", "", null, 0);
 
         assertThat(endingAfter(killed)).isEqualTo("the group ends with only 2 of 3 members available");
         assertThat(endingAfter(killed, recovering))
@@ -171,7 +174,8 @@ class LiveOutcomeTest {
                 ControllerAction.What.CUT,
                 "-",
                 "partition n1 | n2 n3",
-                Disruption.ofNodes(Disruption.PARTITION, List.of(List.of("n1"), List.of("n2", "n3"))));
+                Disruption.ofNodes(Disruption.PARTITION, List.of(List.of("n1"), List.of("n2", "n3"))),
+                0);
         TrialOutcome outcome =
                 LiveOutcome.of(killedLeader(List.of(cut), List.of(ok(390)))).trial();
         assertThat(outcome.record().verdicts().getFirst().status()).isEqualTo(Verdict.Status.UNDECIDED);
@@ -204,8 +208,8 @@ class LiveOutcomeTest {
     void aProcessCountsNothingWhileItDoesNotRun(String node) {
         CounterTotals counts = CounterTotals.of(killed(
                 List.of(
-                        new ControllerAction(BEGAN + 400, ControllerAction.What.PAUSED, "n2", ""),
-                        new ControllerAction(BEGAN + 790, ControllerAction.What.RESUMED, "n2", "")),
+                        new ControllerAction(BEGAN + 400, ControllerAction.What.PAUSED, "n2", "", null, 0),
+                        new ControllerAction(BEGAN + 790, ControllerAction.What.RESUMED, "n2", "", null, 0)),
                 Optional.empty(),
                 List.of(),
                 List.of(
@@ -220,10 +224,11 @@ class LiveOutcomeTest {
     void aServiceIsMeasuredAsASimulatedOne() {
         List<Request> requests = new ArrayList<>();
         for (int i = 0; i < 10; i++) {
-            requests.add(new Request(100 + 90 * i, 100 + 90 * i + 30, Ended.OK, 10, 1, Optional.empty(), 0));
+            requests.add(
+                    new Request(100 + 90 * i, 100 + 90 * i + 30, Ended.OK, 10, 1, Optional.empty(), 0, PATIENCE_NANOS));
         }
-        requests.add(new Request(500, 520, Ended.REJECTED, 0, 2, Optional.empty(), 0));
-        requests.add(new Request(980, Long.MAX_VALUE, Ended.TIMED_OUT, 0, 1, Optional.empty(), 0));
+        requests.add(new Request(500, 520, Ended.REJECTED, 0, 2, Optional.empty(), 0, PATIENCE_NANOS));
+        requests.add(new Request(980, Long.MAX_VALUE, Ended.TIMED_OUT, 0, 1, Optional.empty(), 0, PATIENCE_NANOS));
         Served api = new Served(
                 "api",
                 requests,
@@ -280,7 +285,7 @@ class LiveOutcomeTest {
         assertThat(outcome.latencies()).containsOnlyKeys("sojourn", "wait");
 
         List<ControllerAction> pause =
-                List.of(new ControllerAction(BEGAN + 500, ControllerAction.What.PAUSED, "api-s2", ""));
+                List.of(new ControllerAction(BEGAN + 500, ControllerAction.What.PAUSED, "api-s2", "", null, 0));
         TrialData paused = new TrialData(
                 1,
                 7,
@@ -355,7 +360,7 @@ class LiveOutcomeTest {
         events.add(new LiveEvent(BEGAN + 790, "n1", What.READY, "", 0));
         events.add(new LiveEvent(BEGAN + 800, "n1", What.STARTED, "whole", 0));
         List<ControllerAction> happenings = new ArrayList<>(more);
-        happenings.add(new ControllerAction(BEGAN + 400, ControllerAction.What.DOWN, "n1", "killed"));
+        happenings.add(new ControllerAction(BEGAN + 400, ControllerAction.What.DOWN, "n1", "killed", null, 0));
         List<String> nodes = List.of("n1", "n2", "n3");
         return new TrialData(
                 1,

@@ -1,5 +1,6 @@
 package dev.drydock.live.outcome;
 
+import static dev.drydock.live.outcome.TrialData.Served.PATIENCE_NANOS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.live.outcome.TrialData.Request;
@@ -30,7 +31,7 @@ class ServiceOutcomeTest {
     private final List<FaultBand> passing = new ArrayList<>();
 
     private void becomes(long at, String server, String states) {
-        actions.add(new ControllerAction(at * MILLI, ControllerAction.What.CONDITION, server, states));
+        actions.add(new ControllerAction(at * MILLI, ControllerAction.What.CONDITION, server, states, null, 0));
     }
 
     private void reads(long at, String process, Map<String, Long> counters) {
@@ -40,7 +41,8 @@ class ServiceOutcomeTest {
     /** Returns 20 requests a second, each of which ends at a time that follows from its arrival. */
     private static List<Request> requests(Ended ended, LongUnaryOperator end) {
         return LongStream.iterate(0, at -> at < END, at -> at + 50)
-                .mapToObj(at -> new Request(at * MILLI, end.applyAsLong(at) * MILLI, ended, 0, 1, Optional.empty(), at))
+                .mapToObj(at -> new Request(
+                        at * MILLI, end.applyAsLong(at) * MILLI, ended, 0, 1, Optional.empty(), at, PATIENCE_NANOS))
                 .toList();
     }
 
@@ -105,7 +107,14 @@ class ServiceOutcomeTest {
                 .map(each -> each.endedNanos() <= END * MILLI
                         ? each
                         : new Request(
-                                each.arrivedNanos(), END * MILLI + 1, Ended.FAILED, 0, 0, Optional.empty(), each.id()))
+                                each.arrivedNanos(),
+                                END * MILLI + 1,
+                                Ended.FAILED,
+                                0,
+                                0,
+                                Optional.empty(),
+                                each.id(),
+                                PATIENCE_NANOS))
                 .map(each -> each.stoppedAt(END * MILLI))
                 .toList();
         TrialOutcome outcome = outcome(service("api", stopped));
@@ -118,7 +127,7 @@ class ServiceOutcomeTest {
 
     @Test
     void aRequestWithoutAnAnswerHadAnAttempt() {
-        Request never = new Request(MILLI, Long.MAX_VALUE, Ended.TIMED_OUT, 0, 0, Optional.empty(), 0);
+        Request never = new Request(MILLI, Long.MAX_VALUE, Ended.TIMED_OUT, 0, 0, Optional.empty(), 0, PATIENCE_NANOS);
 
         assertThat(measures(service("api", List.of(never)))).containsEntry(Measures.ATTEMPTS, 1.0);
     }

@@ -40,7 +40,7 @@ class SteadyPeriodTest {
     @Test
     void itIsTheLongestReignBeforeTheFirstFault() {
         events.addAll(List.of(role(4, "n1", "FOLLOWER"), role(5, "n2", "LEADER")));
-        actions.add(new ControllerAction(BEGAN + 9 * SECOND, ControllerAction.What.DOWN, "n2", "crash"));
+        actions.add(new ControllerAction(BEGAN + 9 * SECOND, ControllerAction.What.DOWN, "n2", "crash", null, 0));
         Period period = period().orElseThrow();
         assertThat(List.of(period.fromNanos(), period.toNanos())).containsExactly(5 * SECOND, 9 * SECOND);
         assertThat(period.nodes()).extracting(Counted::leader).containsExactly(false, true);
@@ -55,7 +55,7 @@ class SteadyPeriodTest {
 
     @Test
     void aFaultInTheWarmUpLeavesNone() {
-        actions.add(new ControllerAction(BEGAN + SECOND, ControllerAction.What.PAUSED, "n2", "pause"));
+        actions.add(new ControllerAction(BEGAN + SECOND, ControllerAction.What.PAUSED, "n2", "pause", null, 0));
         assertThat(period()).isEmpty();
     }
 

@@ -34,20 +34,16 @@ final class CountSteps {
                 : apart > AllocatedBytes.LEAST && apart > tolerance * Math.min(before, after);
     }
 
-    /**
-     * @param tolerance the relative change of each value that may be chance
-     * @param baseline the index of the value from which each was scaled
-     */
-    static List<Step> of(double[] values, IntToDoubleFunction tolerance, IntUnaryOperator baseline) {
-        return of(values, tolerance, baseline, (earlier, later, since) -> false);
-    }
-
     /** Tells whether the measurements behind two values rule out a step between them. */
     interface Alike {
         /** Takes the indices of both values, and that of the latest step. */
         boolean test(int earlier, int later, int since);
     }
 
+    /**
+     * @param tolerance the relative change of each value that may be chance
+     * @param baseline the index of the value from which each was scaled
+     */
     static List<Step> of(double[] values, IntToDoubleFunction tolerance, IntUnaryOperator baseline, Alike alike) {
         List<Step> steps = new ArrayList<>();
         int level = 0;

@@ -296,9 +296,10 @@ class GeneratedHistoryTest {
             double[] bytes = truth.stream().mapToDouble(each -> 100_000 * each).toArray();
             assertThat(curve().steps().stream().map(Step::at).toList())
                     .as(() -> String.join("\n", lines))
-                    .isEqualTo(CountSteps.of(bytes, any -> 0.005, at -> at - 1).stream()
-                            .map(Step::at)
-                            .toList());
+                    .isEqualTo(
+                            CountSteps.of(bytes, any -> 0.005, at -> at - 1, (earlier, later, since) -> false).stream()
+                                    .map(Step::at)
+                                    .toList());
         }
     }
 
@@ -311,7 +312,8 @@ class GeneratedHistoryTest {
             double[] counts = IntStream.range(0, 40)
                     .mapToDouble(i -> Math.rint(random.nextGaussian(1000, random.nextInt(12) == 0 ? 100 : 25)))
                     .toArray();
-            assertThat(CountSteps.of(counts, any -> 0.005, any -> 0)).allMatch(step -> Math.abs(step.change()) > 0.005);
+            assertThat(CountSteps.of(counts, any -> 0.005, any -> 0, (earlier, later, since) -> false))
+                    .allMatch(step -> Math.abs(step.change()) > 0.005);
         }
     }
 

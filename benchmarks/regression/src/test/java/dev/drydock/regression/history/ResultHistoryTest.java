@@ -559,7 +559,7 @@ class ResultHistoryTest {
     }
 
     private static long rises(double[] counts) {
-        return CountSteps.of(counts, any -> 0, at -> at - 1).stream()
+        return CountSteps.of(counts, any -> 0, at -> at - 1, (earlier, later, since) -> false).stream()
                 .filter(step -> step.after() > step.before())
                 .count();
     }

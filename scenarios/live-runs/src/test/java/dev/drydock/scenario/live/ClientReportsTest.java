@@ -41,7 +41,7 @@ class ClientReportsTest {
         RunResults results = new RunResults(
                 0,
                 List.of(),
-                List.of(new ControllerAction(at, what, server, "")),
+                List.of(new ControllerAction(at, what, server, "", null, 0)),
                 Map.of(),
                 Map.of("api-s1", new CallLog(List.of(OPEN_READ))),
                 List.of(),

@@ -44,8 +44,8 @@ class ListReplayTest {
         replay.add(
                 events,
                 List.of(
-                        new ControllerAction(at(2), ControllerAction.What.DOWN, "n1", ""),
-                        new ControllerAction(at(4), ControllerAction.What.DOWN, "s2", "")),
+                        new ControllerAction(at(2), ControllerAction.What.DOWN, "n1", "", null, 0),
+                        new ControllerAction(at(4), ControllerAction.What.DOWN, "s2", "", null, 0)),
                 List.of("s1", "s2", "s3"),
                 List.of("b1"));
         replay.add(new Unserved(failed, true));
