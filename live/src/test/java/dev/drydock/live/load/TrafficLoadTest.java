@@ -43,6 +43,11 @@ class TrafficLoadTest {
                 Longs.of(LongStream.of(numbers).map(i -> i % balancers).toArray()));
     }
 
+    private static TrafficPart.Script atOnce(int count) {
+        Longs zeros = Longs.of(new long[count]);
+        return new TrafficPart.Script(0, zeros, Longs.NONE, zeros, zeros, zeros, zeros);
+    }
+
     private static LoadResults play(TrafficPart part) {
         try (TrafficLoad load = new TrafficLoad(part)) {
             load.begin(System.nanoTime() + 20 * MILLI);
@@ -87,12 +92,10 @@ class TrafficLoadTest {
     @ParameterizedTest
     @CsvSource({"2, true", "3, false"})
     void itReportsWhetherRequestsWaitedForAConnection(int connections, boolean heldBack) {
-        Longs zeros = Longs.of(new long[3]);
-        TrafficPart.Script atOnce = new TrafficPart.Script(0, zeros, Longs.NONE, zeros, zeros, zeros, zeros);
         try (HttpDouble balancer = new HttpDouble(call -> Answer.of(200, ""))) {
             LoadResults results = play(new TrafficPart(
                     "api",
-                    atOnce,
+                    atOnce(3),
                     MILLI,
                     List.of(balancer.address()),
                     HangGuard.NANOS,
@@ -196,13 +199,13 @@ class TrafficLoadTest {
         try (HttpDouble balancer = new HttpDouble(call -> Answer.NOTHING);
                 TrafficLoad load = new TrafficLoad(new TrafficPart(
                         "api",
-                        open(3, 1),
+                        atOnce(3),
                         2 * HangGuard.NANOS,
                         List.of(balancer.address()),
                         200 * MILLI,
                         new LoadBounds(2, 10)))) {
             load.begin(System.nanoTime());
-            Runs.await(load, progress -> progress.failed() >= 2);
+            Runs.await(load, progress -> progress.failed() == 3);
 
             assertThat(Runs.results(load).heldBack()).isTrue();
         }
