@@ -203,10 +203,12 @@ final class ComparedBytes {
 
     /**
      * Returns the bytes by which a build may be higher because it is slower, and so divides JMH's own among fewer operations. Saved
-     * results may lack that number, so they may differ by all that JMH adds to the new build.
+     * results may lack that number, so they may differ by all that JMH adds to the new build. A build that reports 0 may have
+     * as many as JMH's bound.
      */
     private double moreOfJmh(ForkBytes build, ForkBytes other) {
-        return Math.max(saved ? after.ofJmh() : 0, build.ofJmh() - other.ofJmh());
+        double more = other.low() == 0 ? Math.max(build.ofJmh(), other.ofJmh()) : build.ofJmh() - other.ofJmh();
+        return Math.max(saved ? after.ofJmh() : 0, more);
     }
 
     private boolean hasChanged(Count count) {

@@ -20,7 +20,9 @@ final class ForkBytes {
     /** Forks that agree may still become the majority if they are one in this many: there are usual, lucky and cold ones. */
     private static final int KINDS = 3;
 
-    private static final Comparator<ProcessTurn> BY_BYTES = Comparator.comparingDouble(ProcessTurn::bytes);
+    /** Of turns that report 0 bytes, the one with the most operations can hide the fewest. */
+    private static final Comparator<ProcessTurn> BY_BYTES =
+            Comparator.comparingDouble(ProcessTurn::bytes).thenComparingDouble(ProcessTurn::bytesOfJmh);
 
     private final double margin;
     private final List<Fork> forks = new ArrayList<>();
@@ -47,7 +49,7 @@ final class ForkBytes {
 
     void add(double bytes, double ofJmh) {
         forks.add(new Fork(bytes, ofJmh));
-        forks.sort(Comparator.comparingDouble(Fork::bytes));
+        forks.sort(Comparator.comparingDouble(Fork::bytes).thenComparingDouble(Fork::ofJmh));
         first = 0;
         last = 0;
         for (int low = 0; low + last - first + 1 < forks.size(); low++) {

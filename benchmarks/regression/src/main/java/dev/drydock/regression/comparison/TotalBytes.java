@@ -29,14 +29,23 @@ final class TotalBytes {
         add(new Pair(
                 mean(round, 0, ProcessTurn::bytes),
                 mean(round, 1, ProcessTurn::bytes),
-                Math.abs(mean(round, 1, ProcessTurn::bytesOfJmh) - mean(round, 0, ProcessTurn::bytesOfJmh))));
+                apart(round, ProcessTurn::bytesOfJmh) + apart(round, TotalBytes::hidden)));
+    }
+
+    private static double apart(List<ProcessTurn> round, ToDoubleFunction<ProcessTurn> bytes) {
+        return Math.abs(mean(round, 1, bytes) - mean(round, 0, bytes));
+    }
+
+    /** A turn reports no bytes if all of them may be JMH's. */
+    private static double hidden(ProcessTurn turn) {
+        return turn.bytes() == 0 ? turn.bytesOfJmh() : 0;
     }
 
     /** Adds a round of the new build alone, beside the saved bytes of the old one. */
     void add(double before, double ofJmh, List<ProcessTurn> round) {
         saved = true;
         double now = mean(round, 0, ProcessTurn::bytesOfJmh);
-        add(new Pair(before, mean(round, 0, ProcessTurn::bytes), Math.max(now, ofJmh - now)));
+        add(new Pair(before, mean(round, 0, ProcessTurn::bytes), Math.max(now, before == 0 ? ofJmh : ofJmh - now)));
     }
 
     private void add(Pair pair) {

@@ -417,6 +417,53 @@ class BuildComparisonTest {
                         curve.steps().isEmpty() == curve.benchmark().name().startsWith("0"));
     }
 
+    /** A fork reports no bytes if its turns have so few operations that all may be JMH's. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 24, 64})
+    void bytesThatAFasterBuildUncoversAreNoChange(int bytes, @TempDir Path folder) throws IOException {
+        int[] speeds = {1, 3, 4, 8, 9, 4000};
+        ResultFile file = ResultFile.of(folder.resolve("results.jsonl"));
+        for (int old : speeds) {
+            race.with("a", () -> List.of(withJmh(0, old, 1, bytes), withJmh(1, old, 1, bytes)));
+            List<ComparedBenchmark> saved = List.of(ResultJson.read(ResultJson.write(only().result())));
+            for (int now : speeds) {
+                for (int more : new int[] {0, 10 + 700 / Math.min(old, now)}) {
+                    race.with("a", () -> List.of(withJmh(0, old, 1, bytes), withJmh(1, now, 1, bytes + more)));
+                    Compared compared = unexplained();
+                    race.with("a", () -> List.of(withJmh(0, now, 1, bytes + more)));
+
+                    assertThat(List.of(compared, sinceSaved(saved).getFirst()))
+                            .as("%d more bytes in %d operations instead of %d", more, now, old)
+                            .allMatch(each -> more > 0
+                                    ? each.hasWorseCounts()
+                                    : each.changed().isEmpty());
+                    Files.writeString(file.path(), ResultJson.write(compared.result()));
+                    assertThat(ResultHistory.read(file.path(), 0.03, any -> true)
+                                    .curves())
+                            .flatMap(curve -> curve.steps())
+                            .hasSize(more > 0 ? 1 : 0);
+                }
+            }
+        }
+    }
+
+    @Test
+    void aSlowTurnWithoutBytesHidesNoLaterAllocation() {
+        race.with("a", () -> List.of(withJmh(0, 1, 1, 0), withJmh(1, 1, 1, 0), withJmh(1, 4000, 1, 0)));
+        List<ComparedBenchmark> saved = List.of(only().result());
+        race.with("a", () -> List.of(withJmh(0, 4000, 1, 24)));
+
+        assertThat(sinceSaved(saved).getFirst().hasWorseCounts()).isTrue();
+    }
+
+    /** Skips the search for reasons, which waits for a signal. */
+    private Compared unexplained() {
+        ComparisonOrigin origin = new ComparisonOrigin("old", "new", "", "");
+        return (Compared) new BuildComparison(race, shard, DecisionRule.of(0.03, 20), origin, any -> List.of())
+                .run(progress, budget)
+                .getFirst();
+    }
+
     /** The saved 100 bytes are those of 20 operations in a turn. */
     @Test
     void bytesOfJmhAreNoChangeSinceSavedOnes() {
@@ -447,7 +494,7 @@ class BuildComparisonTest {
 
     /** A turn in which each thread has this many operations, and JMH allocates 400 bytes. */
     private static ProcessTurn withJmh(int side, long operations, int threads, double bytes) {
-        double all = bytes + 400.0 / (double) operations;
+        double all = DrawnBenchmark.reported(bytes, operations);
         return new ProcessTurn(
                 side, false, operations * threads, 1, 1, Double.NaN, all, Map.of(), false, Map.of(), 0, threads);
     }

@@ -1,6 +1,7 @@
 package dev.drydock.regression.comparison;
 
 import dev.drydock.regression.ProcessTurn;
+import dev.drydock.turns.Measured;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -124,6 +125,12 @@ record DrawnBenchmark(
                 size);
     }
 
+    /** Returns the bytes of an operation as a fork reports them: with JMH's, or 0 if all of them may be JMH's. */
+    static double reported(double own, long operations) {
+        double all = own + JMH_BYTES / (double) operations;
+        return all * (double) operations <= Measured.JMH_BYTES ? 0 : all;
+    }
+
     private static double any(SplittableRandom random, double... values) {
         return values[random.nextInt(values.length)];
     }
@@ -205,7 +212,7 @@ record DrawnBenchmark(
                         nanos,
                         nanos,
                         Double.NaN,
-                        own * (1 + more) + JMH_BYTES / (double) done,
+                        reported(own * (1 + more), done),
                         Map.of(HITS, hits),
                         false,
                         Map.of(),
