@@ -96,9 +96,8 @@ public final class BuildComparison {
         this.race = race;
         // The saved results may be those of this shard alone, so they have no say in what belongs to it.
         List<Benchmark> own = shard.of(race.benchmarks());
-        List<Benchmark> comparable = own.stream().filter(before::containsKey).toList();
-        // A new benchmark can move all that were saved to other shards, which may not have these results.
-        this.benchmarks = comparable.isEmpty() && !own.isEmpty() ? common : comparable;
+        // An added or a removed benchmark moves others to other shards, which may not have these results.
+        this.benchmarks = common.size() == race.benchmarks().size() ? own : common;
         this.anyInCommon = !common.isEmpty();
         this.unmatched = own.stream().filter(each -> !before.containsKey(each)).toList();
         this.measuring = (benchmark, number, progress, clock) ->

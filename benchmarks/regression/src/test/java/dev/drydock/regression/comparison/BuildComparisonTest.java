@@ -606,6 +606,35 @@ class BuildComparisonTest {
         assertThat(compared).containsExactly("a", "c", "b");
     }
 
+    /** An added or a removed benchmark moves those after it to other shards, which may not have their results. */
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void shardsCompareAllSavedCountsWhereverTheSuiteChanges(int shards) {
+        List<String> old = List.of("b", "d", "f", "h", "j", "l", "n");
+        for (char letter = 'a'; letter <= 'o'; letter++) {
+            String changed = String.valueOf(letter);
+            GivenRace now = new GivenRace();
+            old.stream().filter(name -> !name.equals(changed)).forEach(name -> now.with(name, SAME));
+            if (!old.contains(changed)) {
+                now.with(changed, SAME);
+            }
+            List<String> compared = new ArrayList<>();
+            for (int number = 1; number <= shards; number++) {
+                Shard runner = new Shard(number, shards);
+                List<ComparedBenchmark> own =
+                        runner.of(old).stream().map(name -> saved(name, 100, 7)).toList();
+                new BuildComparison(now, runner, own, new ComparisonOrigin("old", "new", "", ""))
+                        .benchmarks()
+                        .forEach(each -> compared.add(each.name()));
+            }
+
+            assertThat(compared)
+                    .as("with a change of %s", changed)
+                    .containsExactlyInAnyOrderElementsOf(
+                            old.stream().filter(name -> !name.equals(changed)).toList());
+        }
+    }
+
     /** Runners may keep one file of results together, or one each. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
