@@ -37,6 +37,9 @@ public record Counts(SortedMap<String, Double> exact, SortedSet<String> varying,
     /** A smaller share of that bound shows that something else has allocated. */
     private static final double LEAST_OF_JMH = 0.6;
 
+    /** The sizes of objects are multiples of this. */
+    private static final double ALIGNMENT = 8;
+
     public Counts {
         exact = Collections.unmodifiableSortedMap(new TreeMap<>(exact));
         varying = Collections.unmodifiableSortedSet(new TreeSet<>(varying));
@@ -65,8 +68,9 @@ public record Counts(SortedMap<String, Double> exact, SortedSet<String> varying,
         Optional<ProcessTurn> lowest = lowest(measured);
         double ofJmh = lowest.map(turn -> ofJmh(turn, longTurns, expected) * (double) turn.operations())
                 .orElse(0.0);
-        ToDoubleFunction<ProcessTurn> own = turn -> turn.bytes() - ofJmh / (double) turn.operations();
-        lowest.ifPresent(turn -> exact.put(AllocatedBytes.NAME, (double) Math.round(own.applyAsDouble(turn))));
+        ToDoubleFunction<ProcessTurn> own = turn -> Math.max(0, turn.bytes() - ofJmh / (double) turn.operations());
+        lowest.map(turn -> turn.bytes() > 0 ? own.applyAsDouble(turn) : hidden(turn, longTurns, own, expected))
+                .ifPresent(bytes -> exact.put(AllocatedBytes.NAME, (double) Math.round(bytes)));
         return new Counts(exact, all.varying, mean(longTurns, own));
     }
 
@@ -79,15 +83,38 @@ public record Counts(SortedMap<String, Double> exact, SortedSet<String> varying,
      * a turn of any length, so a longer turn reveals how much. If bursts hide that, it may be anything up to its bound.
      */
     private static double ofJmh(ProcessTurn turn, List<ProcessTurn> longTurns, Optional<Double> expected) {
+        if (turn.bytes() == 0) {
+            return USUAL_OF_JMH * turn.bytesOfJmh();
+        }
         double operations = (double) turn.operations();
         double most = Math.min(turn.bytes(), turn.bytesOfJmh());
         double assumed = expected.map(bytes -> turn.bytes() - bytes).orElse(USUAL_OF_JMH * turn.bytesOfJmh());
-        return lowest(longTurns.stream()
-                        .filter(other -> other.warmup() && other.operations() > turn.operations())
-                        .toList())
+        return longer(turn, longTurns)
                 .map(longer -> (turn.bytes() - longer.bytes()) / (1 - operations / (double) longer.operations()))
                 .map(share -> Math.clamp(share < LEAST_OF_JMH * most ? assumed : share, 0, most))
                 .orElse(0.0);
+    }
+
+    /**
+     * Returns the bytes of a turn that reports none, because all may be JMH's. A faster machine would see them, and so does a longer
+     * turn, unless it shows bursts instead.
+     */
+    private static double hidden(
+            ProcessTurn turn,
+            List<ProcessTurn> longTurns,
+            ToDoubleFunction<ProcessTurn> own,
+            Optional<Double> expected) {
+        ProcessTurn longer = longer(turn, longTurns).orElse(turn);
+        double most = Math.min(turn.bytesOfJmh(), Math.max(longer.bytes(), longer.bytesOfJmh()));
+        double seen = ALIGNMENT * Math.rint(own.applyAsDouble(longer) / ALIGNMENT);
+        return expected.filter(bytes -> bytes <= most)
+                .orElse(seen <= (1 - LEAST_OF_JMH) * turn.bytesOfJmh() ? seen : 0);
+    }
+
+    private static Optional<ProcessTurn> longer(ProcessTurn turn, List<ProcessTurn> longTurns) {
+        return lowest(longTurns.stream()
+                .filter(other -> other.warmup() && other.operations() > turn.operations())
+                .toList());
     }
 
     /** The turns of the warm-up are long, so they show rare costs. The highest is left out, with what happens only once. */

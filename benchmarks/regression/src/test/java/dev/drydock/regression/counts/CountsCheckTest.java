@@ -9,6 +9,7 @@ import dev.drydock.regression.counts.CountFinding.Broken;
 import dev.drydock.regression.counts.CountFinding.Changed;
 import dev.drydock.regression.counts.CountFinding.New;
 import dev.drydock.regression.counts.CountFinding.Same;
+import dev.drydock.turns.Measured;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
@@ -207,6 +208,39 @@ class CountsCheckTest {
                         .isInstanceOf(bytes == 216 ? Same.class : Changed.class);
             }
         }
+    }
+
+    /** A fork reports no bytes if its turns have so few operations that all may be JMH's. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 24, 64, 96})
+    void fewBytesDoNotDependOnTheMachineThatAcceptedThem(int bytes) {
+        int[] speeds = {1, 2, 3, 6, 7, 30, 30_000};
+        AcceptedCounts none = new AcceptedCounts(25, List.of());
+        for (int old : speeds) {
+            AcceptedCounts file = none.accepting(List.of(check(none, true, bytes, old)), 25);
+            for (int now : speeds) {
+                assertThat(check(file, false, bytes, now))
+                        .as("%d operations instead of %d", now, old)
+                        .isInstanceOf(Same.class);
+                assertThat(check(file, false, bytes + 160, now)).isInstanceOf(Changed.class);
+                assertThat(check(file, false, 0, now)).isInstanceOf(bytes > 40 / now ? Changed.class : Same.class);
+            }
+        }
+        // Earlier releases accepted such bytes as none.
+        assertThat(check(accepted(0, 7), false, bytes, 1)).isInstanceOf(Same.class);
+    }
+
+    private static CountFinding check(AcceptedCounts file, boolean accepting, double bytes, long operations) {
+        LongFunction<ProcessTurn> turn = count -> {
+            double all = bytes * (double) count + 500;
+            double reported = all <= Measured.JMH_BYTES ? 0 : all / (double) count;
+            return new ProcessTurn(0, count > operations, count, 1, 1, reported, Map.of("events", 7.0));
+        };
+        return new CountsCheck(file, 25, accepting)
+                .check(
+                        STEP,
+                        any -> List.of(turn.apply(operations)),
+                        any -> Collections.nCopies(5, turn.apply(15 * operations)));
     }
 
     @Test
