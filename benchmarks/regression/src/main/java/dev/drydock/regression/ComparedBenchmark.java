@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param typical the change of a typical turn, if the totals of all turns show another and are the {@code time}
  * @param parts times besides the score by name: of the methods of a group, and of the tail of sampled times
  * @param newFiles the {@link BuildFiles#checksum} of the newer build; empty if it is unknown
+ * @param untimedPairs the pairs, or forks of the newer build alone, behind a result without a time; otherwise, or if unknown, 0
  */
 public record ComparedBenchmark(
         Benchmark benchmark,
@@ -36,7 +37,8 @@ public record ComparedBenchmark(
         String machine,
         Optional<Change> typical,
         SortedMap<String, Change> parts,
-        String newFiles) {
+        String newFiles,
+        int untimedPairs) {
     private static final Pattern JDK = Pattern.compile("JDK (\\d{1,9})");
 
     public ComparedBenchmark {
@@ -52,9 +54,12 @@ public record ComparedBenchmark(
 
     /** Returns true if it rests on so few pairs that all forks of a build may have been unusual. */
     public boolean hasFewPairs() {
-        return time.map(Change::pairs)
-                .filter(pairs -> !pairs.isEmpty() && pairs.size() < ComparedForks.FEWEST)
-                .isPresent();
+        return pairs() > 0 && pairs() < ComparedForks.FEWEST;
+    }
+
+    /** Returns the number of pairs on which it rests; 0 if that is unknown. */
+    public int pairs() {
+        return time.map(change -> change.pairs().size()).orElse(untimedPairs);
     }
 
     /** Returns the changes of the score and of its parts. */

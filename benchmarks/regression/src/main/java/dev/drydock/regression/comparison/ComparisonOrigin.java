@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 public record ComparisonOrigin(String oldBuild, String newBuild, String machine, String newFiles) {
     /** Returns a result of this comparison that has no times. */
     public ComparedBenchmark untimed(
-            Benchmark benchmark, BuildVerdict verdict, SortedMap<String, Count> counts, double seconds) {
+            Benchmark benchmark, BuildVerdict verdict, SortedMap<String, Count> counts, double seconds, int pairs) {
         return new ComparedBenchmark(
                 benchmark,
                 verdict,
@@ -36,7 +36,8 @@ public record ComparisonOrigin(String oldBuild, String newBuild, String machine,
                 machine,
                 Optional.empty(),
                 new TreeMap<>(),
-                newFiles);
+                newFiles,
+                pairs);
     }
 
     /** Returns true if a result is known to come from another major version of Java. */

@@ -104,7 +104,8 @@ final class CountMeasurement implements Measurement {
                                                 ? BuildVerdict.OTHER_WORK
                                                 : BuildVerdict.NOT_CHECKED,
                                         counts.all(),
-                                        times.seconds()),
+                                        times.seconds(),
+                                        times.counted()),
                         changed,
                         times.counted(),
                         Optional.empty(),

@@ -250,7 +250,8 @@ final class PairMeasurement implements Measurement {
                                 origin.machine(),
                                 found.score().typical().filter(any -> isComparable()),
                                 otherWork ? new TreeMap<>() : found.parts(),
-                                origin.newFiles()),
+                                origin.newFiles(),
+                                isComparable() ? 0 : times.counted()),
                         counts.changed(),
                         Math.max(1, times.counted()),
                         suspected

@@ -199,7 +199,7 @@ public final class ResultJson {
                 time.map(Change::level).orElse(null),
                 time.map(Change::margin).orElse(null),
                 time.map(Change::clock).orElse(null),
-                time.map(change -> change.pairs().size()).orElse(null),
+                time.isPresent() || result.pairs() > 0 ? result.pairs() : null,
                 time.map(ResultJson::pairs).orElse(null),
                 time.map(Change::morePairs).orElse(null),
                 result.otherClock().map(ResultJson::other).orElse(null),
@@ -290,7 +290,8 @@ public final class ResultJson {
                 orEmpty(line.machine),
                 Optional.ofNullable(line.typical).map(each -> change(each, line)),
                 parts,
-                orEmpty(line.newFiles));
+                orEmpty(line.newFiles),
+                time.isPresent() || line.pairs == null ? 0 : line.pairs);
     }
 
     private static Change change(Other other, Line line) {

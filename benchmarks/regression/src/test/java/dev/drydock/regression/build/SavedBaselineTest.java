@@ -59,7 +59,8 @@ class SavedBaselineTest {
                     "a machine",
                     Optional.empty(),
                     new TreeMap<>(),
-                    new BuildFiles(build).checksum()));
+                    new BuildFiles(build).checksum(),
+                    0));
         }
     }
 

@@ -828,6 +828,7 @@ class BuildComparisonTest {
                 "EPYC, JDK 21.0.4",
                 Optional.empty(),
                 new TreeMap<>(),
-                "");
+                "",
+                0);
     }
 }

@@ -22,9 +22,11 @@ import dev.drydock.regression.history.ResultJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -281,10 +283,13 @@ class GeneratedForksTest {
                         early.points().getLast().value() < early.points().get(1).value() - 1);
             }
             Compared one = compare(0, 1, drawn.forks(true, 6), drawn.forks(true, 7), DecisionRule.of(0.5, 1));
-            Compared since = sinceSaved(one, drawn.forks(true, 8));
-            count("saved pair", since.hasWorseCounts() && since.reasons().isEmpty());
-            Curve curve = curveOfBytes(List.of(one));
-            count("history of a pair", !curve.steps().isEmpty() && !curve.unsettled());
+            for (Compared few : List.of(one, sinceSaved(next, drawn.forks(true, 9), 1))) {
+                String kind = few == one ? "pair" : "fork";
+                Compared since = sinceSaved(few, drawn.forks(true, 8));
+                count("saved " + kind, since.hasWorseCounts() && since.reasons().isEmpty());
+                Curve curve = curveOfBytes(List.of(few));
+                count("history of a " + kind, !curve.steps().isEmpty() && !curve.unsettled());
+            }
         }
         assertRare();
     }
@@ -484,9 +489,18 @@ class GeneratedForksTest {
     }
 
     private static Compared sinceSaved(Compared saved, Forks now) {
+        return sinceSaved(saved, now, DecisionRule.DEFAULT_MAX_PAIRS);
+    }
+
+    /** Has a budget for this many forks. */
+    private static Compared sinceSaved(Compared saved, Forks now, int forks) {
         ComparedBenchmark read = ResultJson.read(ResultJson.write(saved.result()));
         GivenRace race = new GivenRace().with(BENCHMARK.name(), () -> now.optimized(0));
-        return only(new BuildComparison(race, Shard.ALL, List.of(read), origin(1, 2)));
+        TimeBudget budget = new TimeBudget(
+                Optional.of(Duration.ofHours(1)), () -> race.measured.size() < forks ? 0 : Long.MAX_VALUE);
+        return (Compared) new BuildComparison(race, Shard.ALL, List.of(read), origin(1, 2))
+                .run(new ComparisonProgress() {}, budget)
+                .getFirst();
     }
 
     private static ComparisonOrigin origin(int baseline, int build) {

@@ -431,7 +431,8 @@ class GeneratedHistoryTest {
                 "",
                 Optional.empty(),
                 new TreeMap<>(),
-                ""));
+                "",
+                0));
     }
 
     private Curve curve() throws IOException {

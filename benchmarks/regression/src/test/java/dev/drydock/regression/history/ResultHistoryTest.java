@@ -624,7 +624,8 @@ class ResultHistoryTest {
                 "",
                 Optional.empty(),
                 new TreeMap<>(),
-                "")));
+                "",
+                0)));
     }
 
     private Path write() throws IOException {

@@ -46,7 +46,8 @@ class ResultJsonTest {
                 "two cores",
                 Optional.empty(),
                 new TreeMap<>(),
-                "0a1b2c3d");
+                "0a1b2c3d",
+                0);
         assertThat(ResultJson.read(ResultJson.write(counted))).isEqualTo(counted);
     }
 
@@ -91,6 +92,7 @@ class ResultJsonTest {
                 "two cores",
                 Optional.empty(),
                 new TreeMap<>(),
-                "");
+                "",
+                0);
     }
 }

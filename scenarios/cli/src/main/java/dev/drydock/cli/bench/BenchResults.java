@@ -55,7 +55,7 @@ final class BenchResults implements Consumer<BenchmarkOutcome> {
                 yield Optional.of(compared.result());
             }
             case NotChecked unchecked ->
-                Optional.of(origin.untimed(unchecked.benchmark(), BuildVerdict.NOT_CHECKED, new TreeMap<>(), 0));
+                Optional.of(origin.untimed(unchecked.benchmark(), BuildVerdict.NOT_CHECKED, new TreeMap<>(), 0, 0));
             case Broken broken -> Optional.empty();
         };
         if (json && result.isPresent()) {

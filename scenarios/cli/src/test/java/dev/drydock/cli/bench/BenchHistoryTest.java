@@ -188,6 +188,7 @@ public class BenchHistoryTest {
                 "",
                 Optional.empty(),
                 new TreeMap<>(),
-                ""));
+                "",
+                0));
     }
 }

@@ -63,7 +63,8 @@ class BenchTextTest {
                 "",
                 Optional.empty(),
                 new TreeMap<>(),
-                "");
+                "",
+                0);
     }
 
     private static Compared compared(Benchmark benchmark, Change time) {
@@ -111,7 +112,8 @@ class BenchTextTest {
                 "",
                 Optional.empty(),
                 new TreeMap<>(Map.of("p99", change(BuildVerdict.NOT_CHECKED, 0, 0, 0, 0, 0))),
-                "");
+                "",
+                0);
         List<BenchmarkOutcome> outcomes =
                 List.of(new Compared(result, NONE, 6, Optional.empty(), List.of(), 9.5, false));
         BenchLabels labels = new BenchLabels(List.of(result.benchmark()));
@@ -185,7 +187,8 @@ class BenchTextTest {
                         "",
                         Optional.of(same).filter(any -> parts.isEmpty()),
                         new TreeMap<>(parts),
-                        ""),
+                        "",
+                        0),
                 NONE,
                 12,
                 Optional.empty(),
