@@ -250,6 +250,11 @@ background=
 
 ends 0 env drydock bench group.yaml --counts counts.json --accept
 holds '[.. | numbers] | max > 1000' counts.json
+echo '{"benchmark": "group.yaml", "mode": "run", "verdict": "no difference", "old": "v1", "new": "v2",
+  "counts": {"events": {"old": 100, "new": 100}}}' | jq -c . >saved.jsonl
+ends 1 env drydock bench group.yaml --against saved.jsonl -f 1
+prints 'different work: 100 events before'
+complains '-f has no effect'
 
 node=$top/scenarios/programs/src/test/resources/services/node.py
 ends 0 env drydock maelstrom test -w broadcast --bin python3 "$node" flood --node-count 2 --time-limit 2 --rate 10 --no-report

@@ -106,6 +106,9 @@ final class BenchSession {
         String machine = BenchMachine.name(started.java());
         String files = new BuildFiles(after).checksum();
         if (baseline.build().isEmpty()) {
+            if (rule.most() != DecisionRule.DEFAULT_MAX_PAIRS) {
+                note("warning: -f has no effect when only saved counts are compared; --budget limits the time");
+            }
             return new BuildComparison(
                     started.race(),
                     answers.shard(),
