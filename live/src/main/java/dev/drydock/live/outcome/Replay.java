@@ -11,6 +11,7 @@ import dev.drydock.record.Outcome;
 import dev.drydock.record.TimelineEvent.Kind;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.course.ClientProgress;
+import dev.drydock.record.course.GroupBacklog;
 import dev.drydock.record.course.GroupCondition;
 import dev.drydock.record.course.GroupEnding;
 import dev.drydock.record.course.Leadership;
@@ -119,16 +120,15 @@ final class Replay {
 
     /** Adds whether the backlog of an open loop kept growing, or the group collapsed. */
     void measureOverload(long end, TrialData.Layout clients, Map<String, Double> measures) {
-        List<FaultBand> all = new ArrayList<>(course.bands(end));
-        all.removeIf(band -> band.disruption().target() == Disruption.Target.SERVERS);
-        operations
-                .flatMap(each -> clients.spike().apply(rate -> each.fallsShortOf(rate, 0)))
-                .ifPresent(all::add);
-        // A node that stays slow is part of the capacity.
-        List<FaultBand> excuses = all.stream()
-                .filter(band -> band.untilNanos() < end || !band.disruption().slowsNodes())
+        if (operations.isEmpty()) {
+            return;
+        }
+        List<FaultBand> ofGroup = course.bands(end).stream()
+                .filter(band -> band.disruption().target() != Disruption.Target.SERVERS)
                 .toList();
-        operations.ifPresent(each -> each.measureOverload(excuses, measures));
+        boolean queues = causes.filter(each -> each.load.endsQueueing()).isPresent();
+        List<FaultBand> all = new GroupBacklog(operations.orElseThrow(), ofGroup, clients.lastingRate(), queues, end)
+                .measure(clients.spike(), measures);
         if (causes.filter(each -> each.load.endsCollapsed(all, end)).isPresent()) {
             measures.put(Measures.OVERLOADED, 1.0);
         }

@@ -76,6 +76,7 @@ public record TrialData(
      * @param patience needed for the causes of operations
      * @param learners the nodes that begin without a vote
      * @param running true if the group is at work when the load begins, so that the first wait is not that of a cold start
+     * @param lastingRate per second, at which the arrivals would go on; empty if it is not known
      * @param spike finds a spike of the arrivals that is over by the end of the load, given which rates were too much for the group
      */
     public record Layout(
@@ -86,6 +87,7 @@ public record TrialData(
             Optional<Patience> patience,
             List<NodeId> learners,
             boolean running,
+            Optional<Double> lastingRate,
             Function<DoublePredicate, Optional<FaultBand>> spike) {
         /** Creates the layout of a cold start without learners and spikes. */
         public Layout(
@@ -94,7 +96,16 @@ public record TrialData(
                 boolean closedLoop,
                 boolean realNodes,
                 Optional<Patience> patience) {
-            this(clientPlaces, leaders, closedLoop, realNodes, patience, List.of(), false, tooMuch -> Optional.empty());
+            this(
+                    clientPlaces,
+                    leaders,
+                    closedLoop,
+                    realNodes,
+                    patience,
+                    List.of(),
+                    false,
+                    Optional.empty(),
+                    tooMuch -> Optional.empty());
         }
 
         /** Creates a layout whose operations get no causes. */

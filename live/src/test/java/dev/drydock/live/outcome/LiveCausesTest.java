@@ -173,10 +173,9 @@ class LiveCausesTest {
 
     /** Ten writes arrive each second, and five are answered. */
     @ParameterizedTest
-    @CsvSource({"DOWN", "PAUSED"})
-    void noServerExplainsTheBacklogOfAGroup(ControllerAction.What fault) {
-        action(0, fault, "api-s1", "");
-
+    @CsvSource({"DOWN, api-s1", "PAUSED, api-s1", "DOWN, n3", "PAUSED, n3", "CUT, -", "FAULT, -"})
+    void noLastingFaultExplainsTheBacklogOfAWorkingGroup(ControllerAction.What fault, String subject) {
+        action(0, fault, subject, "any");
         TrialRecord trial = group(LongStream.range(0, 200)
                 .mapToObj(each -> write(100 * each, 100 * each, 200 * each + 10, Outcome.OK))
                 .toArray(Attempted[]::new));

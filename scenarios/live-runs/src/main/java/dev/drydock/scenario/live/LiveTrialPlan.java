@@ -324,6 +324,8 @@ final class LiveTrialPlan {
                                                 cluster.group().protocol().tuning())),
                                 cluster.group().protocol().learners(),
                                 measure.startsRunning() || registry.isPresent() || store.isPresent(),
+                                cluster.workload()
+                                        .flatMap(load -> Saturation.lastingRate(load.starts(), window.endNanos())),
                                 tooMuch -> cluster.workload()
                                         .flatMap(load ->
                                                 Saturation.spike(load.starts(), window.endNanos() - 1, tooMuch))))

@@ -51,7 +51,7 @@ public final class LoadCourse {
         lateOverloaded = new long[shards];
     }
 
-    /** Sets which losses count as overload, for a run that cannot see the queues of its nodes. */
+    /** Sets which losses and waits count as overload, for a run that cannot see the queues of its nodes. */
     public void countAsOverload(Predicate<OperationCause> test) {
         isOverload = test;
     }
@@ -74,7 +74,7 @@ public final class LoadCourse {
 
     void spent(long began, OperationCause cause, double nanos) {
         if (began >= lateFrom) {
-            queueingLead += cause.isOverload() ? nanos : -nanos;
+            queueingLead += isOverload.test(cause) ? nanos : -nanos;
         }
     }
 

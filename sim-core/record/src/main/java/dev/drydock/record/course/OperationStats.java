@@ -297,13 +297,10 @@ public final class OperationStats {
     /**
      * Adds whether the backlog of an open loop kept growing, after {@link #measure}. If a fault or a spike reaches into
      * the second half of the load, the backlog must have been growing before or after it too.
+     *
+     * @param starts the times from which the load is looked at: 0, and those at which the capacity changed for good
      */
-    public void measureOverload(List<FaultBand> faults, Map<String, Double> measures) {
-        measureOverload(List.of(0L), faults, measures);
-    }
-
-    /** Adds the same, for the load from any of these times on, at which the capacity changed for good. */
-    public void measureOverload(List<Long> starts, List<FaultBand> faults, Map<String, Double> measures) {
+    void measureOverload(List<Long> starts, List<FaultBand> faults, Map<String, Double> measures) {
         if (ok + failed + unknown == 0) {
             return;
         }
@@ -315,7 +312,7 @@ public final class OperationStats {
     }
 
     /** Returns true if the throughput stayed clearly below this rate from a time on, although operations waited. */
-    public boolean fallsShortOf(double perSecond, long since) {
+    boolean fallsShortOf(double perSecond, long since) {
         return Backlog.fallsShortOf(waiting, perSecond, since, end);
     }
 

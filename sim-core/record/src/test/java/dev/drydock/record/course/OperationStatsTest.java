@@ -103,7 +103,7 @@ class OperationStatsTest {
             end(stats, start + latency, latency, outcome);
         }
         Map<String, Double> measures = measured(stats);
-        stats.measureOverload(faults, measures);
+        stats.measureOverload(List.of(0L), faults, measures);
         return measures.get(Measures.OVERLOADED);
     }
 
