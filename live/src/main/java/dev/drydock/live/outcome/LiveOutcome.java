@@ -191,10 +191,8 @@ public final class LiveOutcome {
         if (!services.isEmpty() && measures.containsKey(Measures.OVERLOADED)) {
             measures.put(Measures.OVERLOADED_OPERATIONS, measures.remove(Measures.OVERLOADED));
         }
-        List<FaultBand> passing = new ArrayList<>(
-                data.services().stream().anyMatch(served -> served.calls().toGroup())
-                        ? replay.passing(window.endNanos())
-                        : List.of());
+        List<FaultBand> passing = new ArrayList<>();
+        data.services().forEach(served -> passing.addAll(replay.passing(served.calls())));
         services.forEach(service -> passing.addAll(service.passing()));
         services.forEach(service -> service.measure(measures, passing));
         TenantUse.measure(data.tenants(), measures);

@@ -6,6 +6,7 @@ import dev.drydock.record.FaultBand;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
 import dev.drydock.record.cause.Term;
+import dev.drydock.record.course.CallWaits;
 import dev.drydock.record.course.GroupCondition;
 import dev.drydock.record.course.OperationCause;
 import dev.drydock.record.course.OperationCauses;
@@ -19,9 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Replays the failed attempts of a live trial's operations, beside the events of the group, to find their causes. */
 final class OperationReplay {
@@ -139,29 +138,39 @@ final class OperationReplay {
     /** Returns where the time of an operation went, after the trial; never empty. */
     Map<Term, Long> times(Attempted attempted) {
         Map<Term, Long> times = new LinkedHashMap<>();
-        heldUp.getOrDefault(
-                        attempted,
-                        Map.of(
-                                OperationCause.ANSWER,
-                                attempted.endedNanos() - attempted.operation().intendedNanos()))
-                .forEach((cause, nanos) -> times.merge(causes.term(cause), nanos, Long::sum));
+        spent(attempted).forEach((cause, nanos) -> times.merge(causes.term(cause), nanos, Long::sum));
         return times;
     }
 
-    /** Returns the times of the operations that mostly waited for trouble to pass. Trouble that stays counts only if no node can answer. */
-    Stream<FaultBand> troubles(long end) {
-        return heldUp.keySet().stream()
-                .filter(each -> each.operation().intendedNanos() < end)
-                .filter(each -> spentMostOn(
-                        each, each.endedNanos() < end ? OperationCause::isTrouble : OperationCause::isOfWholeGroup))
-                .map(each -> new FaultBand("fault", each.operation().intendedNanos(), each.endedNanos()));
+    private Map<OperationCause, Long> spent(Attempted attempted) {
+        return heldUp.getOrDefault(
+                attempted,
+                Map.of(
+                        OperationCause.ANSWER,
+                        attempted.endedNanos() - attempted.operation().intendedNanos()));
     }
 
-    private boolean spentMostOn(Attempted attempted, Predicate<OperationCause> causes) {
-        return heldUp.get(attempted).entrySet().stream()
-                        .mapToLong(part -> causes.test(part.getKey()) ? part.getValue() : -part.getValue())
-                        .sum()
-                > 0;
+    /**
+     * Returns what a service's calls to the group waited for, after the trial.
+     *
+     * @param unseen faults whose delays cannot be seen from outside, so that all of the wait for an answer may be due to them
+     */
+    CallWaits waits(TrialData.Calls calls, List<FaultBand> unseen, long end) {
+        CallWaits waits = new CallWaits(end, calls.workPerCall());
+        for (MadeCall made : calls.made()) {
+            if (made instanceof MadeCall.ToGroup call) {
+                boolean met = unseen.stream()
+                        .anyMatch(fault -> fault.fromNanos() < call.ended() && call.began() < fault.untilNanos());
+                waits.count(call.began());
+                spent(call.attempted())
+                        .forEach((cause, nanos) -> waits.spread(
+                                met && cause == OperationCause.ANSWER ? OperationCause.FAULT : cause,
+                                nanos,
+                                call.began(),
+                                call.ended()));
+            }
+        }
+        return waits;
     }
 
     /** Returns true if the last operation without success was given up by its server. */

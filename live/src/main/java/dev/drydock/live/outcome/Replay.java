@@ -175,10 +175,24 @@ final class Replay {
         return !nodes.isEmpty() && condition.trouble(now) != null;
     }
 
-    /** Returns the times in which the group can have held up its callers by more than a lack of capacity. */
-    List<FaultBand> passing(long end) {
-        return Stream.concat(passed.stream(), attempts.stream().flatMap(each -> each.troubles(end)))
+    /** Returns the times in which the group can have held up these calls by more than a lack of capacity. */
+    List<FaultBand> passing(TrialData.Calls calls) {
+        List<FaultBand> spells = attempts.map(
+                        each -> each.waits(calls, passed, endNanos).passing())
+                .orElse(List.of());
+        // A server's work between its calls interrupts the spells of one fault.
+        return Stream.concat(spells.stream(), passed.stream().filter(fault -> isMostlyIn(spells, fault)))
                 .toList();
+    }
+
+    private static boolean isMostlyIn(List<FaultBand> spells, FaultBand fault) {
+        long covered = spells.stream()
+                .mapToLong(spell -> Math.max(
+                        0,
+                        Math.min(spell.untilNanos(), fault.untilNanos())
+                                - Math.max(spell.fromNanos(), fault.fromNanos())))
+                .sum();
+        return 2 * covered > fault.untilNanos() - fault.fromNanos();
     }
 
     /** Returns the verdict on progress; empty without clients. */

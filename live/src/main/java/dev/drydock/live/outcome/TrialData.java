@@ -234,9 +234,11 @@ public record TrialData(
      * @param holdsCore true if a core waits for them
      * @param toGroup true if they lead to the group, also through other services
      * @param needed the services whose answers it waits for
+     * @param workPerCall its own mean work for a request, in nanoseconds, divided by the number of calls
      */
-    public record Calls(List<MadeCall> made, boolean holdsCore, boolean toGroup, List<String> needed) {
+    public record Calls(
+            List<MadeCall> made, boolean holdsCore, boolean toGroup, List<String> needed, double workPerCall) {
         /** No calls. */
-        public static final Calls NONE = new Calls(List.of(), false, false, List.of());
+        public static final Calls NONE = new Calls(List.of(), false, false, List.of(), 0);
     }
 }

@@ -30,6 +30,7 @@ import dev.drydock.record.course.Window;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +47,8 @@ class LiveCausesTest {
     private final List<ControllerAction> actions = new ArrayList<>();
 
     private final List<TrialData.Served> services = new ArrayList<>();
+    /** Of a service, for each request. */
+    private long work = 5;
 
     private void action(long at, ControllerAction.What what, String subject, String text) {
         actions.add(new ControllerAction(
@@ -205,9 +208,59 @@ class LiveCausesTest {
             writes.add(write(sent, sent, answered, Outcome.OK));
             requests.add(request(at, at, answered, Ended.OK, 200));
         }
-        calling("api", List.of(), requests.toArray(Request[]::new));
 
-        assertThat(group(writes.toArray(Attempted[]::new)).measures()).containsEntry(Measures.OVERLOADED, overloaded);
+        assertThat(serving(requests, writes).measures()).containsEntry(Measures.OVERLOADED, overloaded);
+    }
+
+    /** Ten requests arrive each second, and each keeps the only core for its work and its call. */
+    @ParameterizedTest
+    @CsvSource({
+        "PAUSED, RESUMED, n2 n3, 21000, 5, 500, 0",
+        "FAULT, OVER, -, 19400, 5, 500, 0",
+        "FAULT, OVER, -, 19400, 50, 500, 0",
+        "FAULT, OVER, -, 19500, 200, 10, 1",
+        "FAULT, OVER, -, 21000, 5, 500, 1"
+    })
+    void aFaultExplainsABacklogByTheTimeOfAllItsCalls(
+            ControllerAction.What begins,
+            ControllerAction.What ends,
+            String subjects,
+            long until,
+            long ownWork,
+            long delay,
+            double overloaded) {
+        work = ownWork;
+        for (String subject : subjects.split(" ", -1)) {
+            action(2_000, begins, subject, "slow disk n1");
+            action(until, ends, subject, "slow disk n1");
+        }
+        List<Request> requests = new ArrayList<>();
+        List<Attempted> writes = new ArrayList<>();
+        for (long at = 0, free = 0; at < 20_000; at += 100) {
+            long sent = Math.max(at, free) + work;
+            boolean hit = sent >= 2_000 && sent < until;
+            long ended = sent + (hit ? delay : 10);
+            writes.add(
+                    hit && begins == ControllerAction.What.PAUSED
+                            ? write(sent, sent, ended, Outcome.INFO, failed(How.TIMED_OUT, 0, ended, 0))
+                            : write(sent, sent, ended, Outcome.OK));
+            free = ended;
+            requests.add(request(at, at, free, Ended.OK, 200));
+        }
+
+        assertThat(serving(requests, writes).measures()).containsEntry(Measures.OVERLOADED, overloaded);
+    }
+
+    /** Returns the trial of a service whose requests have made these calls. */
+    private TrialRecord serving(List<Request> requests, List<Attempted> writes) {
+        calling(
+                "api",
+                IntStream.range(0, writes.size())
+                        .<MadeCall>mapToObj(
+                                i -> new MadeCall.ToGroup(requests.get(i).id(), 0, writes.get(i)))
+                        .toList(),
+                requests.toArray(Request[]::new));
+        return group(writes.toArray(Attempted[]::new));
     }
 
     @Test
@@ -418,7 +471,7 @@ class LiveCausesTest {
                 List.of(),
                 requests.length,
                 Optional.empty(),
-                new TrialData.Calls(calls, true, true, List.of()),
+                new TrialData.Calls(calls, true, true, List.of(), (double) work * MILLI),
                 tooMuch -> List.of()));
     }
 

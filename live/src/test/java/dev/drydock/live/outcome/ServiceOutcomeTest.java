@@ -55,7 +55,7 @@ class ServiceOutcomeTest {
                 List.of(name + "-b1"),
                 requests.size(),
                 Optional.empty(),
-                new TrialData.Calls(List.of(calls), false, false, calls.length == 0 ? List.of() : List.of("db")),
+                new TrialData.Calls(List.of(calls), false, false, calls.length == 0 ? List.of() : List.of("db"), 0),
                 tooMuch -> passing);
     }
 

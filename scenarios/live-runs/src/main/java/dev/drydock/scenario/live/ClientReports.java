@@ -120,8 +120,13 @@ final class ClientReports {
                 .filter(call -> call.needed() > 0)
                 .map(CallSpec::service)
                 .toList();
+        int count = service.calls().calls().stream().mapToInt(CallSpec::count).sum();
         return new TrialData.Calls(
-                calls.get(service.name()), service.calls().holdsCore(), reachesGroup(service), needed);
+                calls.get(service.name()),
+                service.calls().holdsCore(),
+                reachesGroup(service),
+                needed,
+                service.work().mean() / Math.max(1, count));
     }
 
     private boolean reachesGroup(ServiceSpec service) {

@@ -70,7 +70,7 @@ public enum OperationCause {
 
     /** Returns true for what a working group does not make its clients wait for, whatever its load. */
     public boolean isTrouble() {
-        return compareTo(PROCESSOR) < 0 && !isQueue();
+        return this == FAULT || (compareTo(PROCESSOR) < 0 && !isQueue());
     }
 
     /** Returns true for a trouble during which no node can answer. */

@@ -3,8 +3,9 @@ package dev.drydock.sim.service.cause;
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.cause.RequestKind;
 import dev.drydock.record.cause.Term;
+import dev.drydock.record.course.CallWaits;
+import dev.drydock.record.course.CallWaits.Spell;
 import dev.drydock.record.course.OperationCause;
-import dev.drydock.sim.service.cause.GroupWaits.Spell;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -29,15 +30,9 @@ public final class GroupRules {
         this.end = end;
     }
 
-    /** Returns the times in which trouble of the group held up calls, without slowness that stays: an outage is no overload. */
+    /** Returns the same as {@link CallWaits#passing}. */
     public List<FaultBand> passing() {
-        return troubles.stream()
-                .filter(spell -> spell.until() < end
-                        || waits.largest(List.of(spell), OperationCause::isTrouble)
-                                .filter(OperationCause::isOfWholeGroup)
-                                .isPresent())
-                .map(spell -> new FaultBand("fault", spell.from(), spell.until()))
-                .toList();
+        return waits.passing();
     }
 
     /** Returns true if trouble or a queue in the group still held up calls at the end of the load. */

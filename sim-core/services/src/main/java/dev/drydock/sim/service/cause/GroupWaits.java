@@ -1,143 +1,34 @@
 package dev.drydock.sim.service.cause;
 
 import dev.drydock.record.cause.Term;
+import dev.drydock.record.course.CallWaits;
 import dev.drydock.record.course.OperationCause;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
-/** What the calls of one service waited for in the group, interval by interval. */
-@SuppressWarnings("EnumOrdinal") // Arrays are indexed by constants.
-final class GroupWaits {
-    private static final OperationCause[] CAUSES = OperationCause.values();
-    private static final int MOST_INTERVALS = 4096;
-    private static final long SHORTEST_INTERVAL = 20_000_000;
+/** What the calls of one service waited for in the group, with the blames for it. */
+final class GroupWaits extends CallWaits {
+    private static final int CAUSES = OperationCause.values().length;
 
-    /** This many calls at something that serves one at a time are a queue. */
-    private static final int QUEUE = 4;
-
-    final RequestBlame[] times = new RequestBlame[CAUSES.length];
-    final RequestBlame[] losses = new RequestBlame[CAUSES.length];
+    final RequestBlame[] times = new RequestBlame[CAUSES];
+    final RequestBlame[] losses = new RequestBlame[CAUSES];
     final RequestBlame[] refusals = new RequestBlame[Failure.values().length];
     final Function<OperationCause, Term> terms;
 
     /** Number of operations after the first of their call. */
     long retries;
 
-    private final long interval;
-    private final int intervals;
-
-    /** By cause and interval: the time of calls; null for a cause that took none. */
-    private final double[][] nanos = new double[CAUSES.length][];
-
-    /** By interval: the number of calls that began in it. */
-    private final int[] begun;
-
-    private final double workPerCall;
-
-    /** A time in which some causes at least doubled the time of requests. */
-    record Spell(long from, long until) {
-        /** Returns when the requests that piled up meanwhile should be gone. */
-        long drained() {
-            return until + (until - from);
-        }
-    }
-
     GroupWaits(Function<OperationCause, Term> terms, long end, double workPerCall) {
+        super(end, workPerCall);
         this.terms = terms;
-        this.interval = Math.max(SHORTEST_INTERVAL, end / MOST_INTERVALS);
-        this.intervals = (int) (end / interval) + 1;
-        this.begun = new int[intervals];
-        this.workPerCall = workPerCall;
     }
 
-    /** Spreads each part of a call's time evenly over the call. */
+    /** Adds a call that has ended. */
     void add(long began, long now, Trail time) {
-        if (began / interval < intervals) {
-            begun[(int) (began / interval)]++;
-        }
-        for (int i = 0; i < time.size() && now > began; i++) {
+        count(began);
+        for (int i = 0; i < time.size(); i++) {
             if (time.blame(i).what instanceof Blamed.InGroup part) {
-                int cause = part.cause().ordinal();
-                if (nanos[cause] == null) {
-                    nanos[cause] = new double[intervals];
-                }
-                double share = (double) time.amount(i) / (double) (now - began);
-                for (long at = began / interval; at < intervals && at * interval < now; at++) {
-                    nanos[cause][(int) at] +=
-                            share * (Math.min(now, (at + 1) * interval) - Math.max(began, at * interval));
-                }
+                spread(part.cause(), time.amount(i), began, now);
             }
         }
-    }
-
-    /** Returns the mean number of calls that began in an interval between two times. */
-    double rate(long from, long until) {
-        return Arrays.stream(begun)
-                .limit(until / interval)
-                .skip(from / interval)
-                .average()
-                .orElse(0);
-    }
-
-    /** Returns by what factor calls to a working group without queues lengthen the work of a thread that waits for each. */
-    double stretch() {
-        double ordinary = 0;
-        double work = 0;
-        for (int at = 0; at < intervals; at++) {
-            ordinary += sum(at, cause -> !cause.isTrouble() && !cause.isQueue());
-            work += begun[at] * workPerCall;
-        }
-        return 1 + ordinary / Math.max(1, work);
-    }
-
-    /** Returns the times in which the group had trouble, in order. */
-    List<Spell> troubles() {
-        return spells(OperationCause::isTrouble, 0);
-    }
-
-    /** Returns the times in which calls queued in the group, in order. */
-    List<Spell> queues() {
-        return spells(OperationCause::isQueue, QUEUE);
-    }
-
-    private List<Spell> spells(Predicate<OperationCause> which, int calls) {
-        List<Spell> spells = new ArrayList<>();
-        for (int at = 0; at < intervals; at++) {
-            double part = sum(at, which);
-            if (part > calls * interval && 2 * part > sum(at, any -> true) + begun[at] * workPerCall) {
-                boolean goesOn = !spells.isEmpty() && spells.getLast().until == at * interval;
-                spells.add(new Spell(goesOn ? spells.removeLast().from : at * interval, (at + 1) * interval));
-            }
-        }
-        return spells;
-    }
-
-    private double sum(int at, Predicate<OperationCause> which) {
-        double sum = 0;
-        for (OperationCause cause : CAUSES) {
-            sum += nanos[cause.ordinal()] != null && which.test(cause) ? nanos[cause.ordinal()][at] : 0;
-        }
-        return sum;
-    }
-
-    /** Returns the one of some causes that took the most time in some spells; empty if none took any. */
-    Optional<OperationCause> largest(List<Spell> spells, Predicate<OperationCause> which) {
-        return Arrays.stream(CAUSES)
-                .filter(cause -> nanos[cause.ordinal()] != null && which.test(cause) && within(spells, cause) > 0)
-                .reduce((one, other) -> within(spells, other) > within(spells, one) ? other : one);
-    }
-
-    private double within(List<Spell> spells, OperationCause cause) {
-        double sum = 0;
-        for (Spell spell : spells) {
-            for (long at = spell.from / interval; at < Math.min(intervals, spell.until / interval); at++) {
-                sum += nanos[cause.ordinal()][(int) at];
-            }
-        }
-        return sum;
     }
 }
