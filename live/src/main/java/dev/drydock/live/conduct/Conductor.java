@@ -22,6 +22,7 @@ import dev.drydock.live.plan.SystemPart;
 import dev.drydock.live.process.ControlPort;
 import dev.drydock.live.process.LiveEvent;
 import dev.drydock.live.system.SystemProcess;
+import dev.drydock.protocol.NodeId;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.sim.fault.NodeMeans;
@@ -41,6 +42,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Executes one run: creates and starts its processes, begins the load at a common time, injects the planned faults,
@@ -376,13 +378,13 @@ public final class Conductor {
                 @Override
                 public void asked(String what) {
                     logbook.log(What.ASKED, "-", what);
-                    generators.updateMembers(membership);
+                    updateMembers(membership);
                 }
 
                 @Override
                 public void answered(String what, TimelineEvent.Kind how, String why) {
                     logbook.log(What.valueOf(how.name()), "-", why.isEmpty() ? what : what + ": " + why);
-                    generators.updateMembers(membership);
+                    updateMembers(membership);
                 }
 
                 @Override
@@ -390,6 +392,17 @@ public final class Conductor {
                     logbook.remarked(text);
                 }
             };
+        }
+
+        private void updateMembers(Membership membership) {
+            logbook.log(
+                    What.MEMBERS,
+                    "-",
+                    membership.possible().stream()
+                            .map(members ->
+                                    members.stream().map(NodeId::toString).collect(Collectors.joining(" ")))
+                            .collect(Collectors.joining(",")));
+            generators.updateMembers(membership);
         }
 
         /** Returns the client addresses of a group's nodes, ordered by node number. */

@@ -36,6 +36,8 @@ public record ControllerAction(
         RECOVERING,
         /** The trial is over. The group's remaining faults are undone next, which is no part of it. */
         HEALING,
+        /** From now on the members may be those of each list in the text. Commas separate lists, and spaces nodes. */
+        MEMBERS,
         /** The operator sent a request. */
         ASKED,
         /** The operator's request was carried out. */

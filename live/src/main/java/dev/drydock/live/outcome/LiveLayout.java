@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
-import java.util.function.Supplier;
 
 /** The members and links of a live group, and its other faults, as the events so far leave them. */
 final class LiveLayout implements GroupCondition.Layout {
@@ -20,14 +19,16 @@ final class LiveLayout implements GroupCondition.Layout {
     /** The faults in effect that are not crashes, pauses or cuts. */
     final List<ControllerAction> faults = new ArrayList<>();
 
+    /** Those that the operator holds possible. A node reports only changes that it has applied, and repeats old ones after a restart. */
+    List<List<String>> memberships;
+
     private final List<String> nodes;
-    private final Supplier<List<String>> members;
     private final List<NodeId> learners;
 
-    LiveLayout(List<String> nodes, Supplier<List<String>> members, List<NodeId> learners) {
+    LiveLayout(List<String> nodes, List<String> members, List<NodeId> learners) {
         this.learners = learners;
         this.nodes = nodes;
-        this.members = members;
+        this.memberships = List.of(members);
     }
 
     /** Returns the latest of the {@link #faults}. */
@@ -46,7 +47,7 @@ final class LiveLayout implements GroupCondition.Layout {
 
     @Override
     public boolean isMember(int node) {
-        return members.get().contains(nodes.get(node));
+        return memberships.stream().anyMatch(members -> members.contains(nodes.get(node)));
     }
 
     @Override
@@ -56,13 +57,13 @@ final class LiveLayout implements GroupCondition.Layout {
 
     @Override
     public boolean majority(IntPredicate holds) {
-        List<String> all = members.get();
-        return 2
-                        * all.stream()
-                                .mapToInt(nodes::indexOf)
-                                .filter(node -> node >= 0 && holds.test(node))
-                                .count()
-                > all.size();
+        return memberships.stream()
+                .allMatch(members -> 2
+                                * members.stream()
+                                        .mapToInt(nodes::indexOf)
+                                        .filter(node -> node >= 0 && holds.test(node))
+                                        .count()
+                        > members.size());
     }
 
     @Override

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Replays the events of a live trial in order to the same classes that measure a simulated one. */
@@ -61,7 +62,6 @@ final class Replay {
     /** That of the event which is being replayed. */
     private long instant;
 
-    private List<String> members;
     private long lastDisturbance = -1;
     private boolean operated;
     private boolean begun;
@@ -73,7 +73,6 @@ final class Replay {
 
     Replay(TrialData data, GroupCosts costs) {
         this.nodes = data.nodes();
-        this.members = data.members();
         this.names = new DisplayNames(data);
         this.costs = costs;
         this.beganNanos = data.beganNanos();
@@ -93,7 +92,7 @@ final class Replay {
             operations.ifPresent(OperationStats::markRunning);
         }
         Optional<TrialData.Patience> patience = data.layout().patience().filter(any -> operations.isPresent());
-        this.layout = new LiveLayout(nodes, () -> members, data.layout().learners());
+        this.layout = new LiveLayout(nodes, data.members(), data.layout().learners());
         this.condition = new GroupCondition(
                 nodes.size(),
                 leadership,
@@ -215,14 +214,14 @@ final class Replay {
 
     /** Returns how the events so far leave the group, by its processes alone; empty if all members run. */
     Optional<Ending> ending(long now) {
-        int running = (int) members.stream()
-                .mapToInt(nodes::indexOf)
-                .filter(node -> node >= 0 && condition.isRunning(node))
-                .count();
+        int[] members =
+                IntStream.range(0, nodes.size()).filter(layout::isMember).toArray();
+        int running = (int) Arrays.stream(members).filter(condition::isRunning).count();
         boolean answers = operations
                 .filter(each -> GroupEnding.answers(each, lastDisturbance, now))
                 .isPresent();
-        GroupEnding group = new GroupEnding(members.size(), running, 2 * running > members.size(), answers, recovering);
+        GroupEnding group =
+                new GroupEnding(members.length, running, layout.majority(condition::isRunning), answers, recovering);
         return ownHalts.entrySet().stream()
                 .filter(halt -> layout.isMember(halt.getKey()))
                 .findFirst()
@@ -247,13 +246,7 @@ final class Replay {
                     leadership.changeRole(now, node, role, event.term());
                 }
             }
-            case MEMBERS -> {
-                condition.changes(now);
-                members = Arrays.stream(event.detail().split("[\\s,]+"))
-                        .filter(each -> !each.isEmpty())
-                        .toList();
-                course.add(now, Kind.MEMBERS, name, 0, event.detail());
-            }
+            case MEMBERS -> course.add(now, Kind.MEMBERS, name, 0, event.detail());
             case REMARK -> course.add(now, Kind.REMARK, name, 0, event.detail());
             case HALTED -> goesDown(now, event.process(), Kind.HALTED, event.detail());
             case HALTED_ITSELF -> {
@@ -295,6 +288,12 @@ final class Replay {
             case UNREACHABLE -> {
                 condition.changes(now);
                 layout.unreachable.put(subject, List.of(text.split(" ")));
+            }
+            case MEMBERS -> {
+                condition.changes(now);
+                layout.memberships = Arrays.stream(text.split(",", -1))
+                        .map(members -> List.of(members.split(" ")))
+                        .toList();
             }
             case CONDITION -> {}
             case RECOVERING -> recovering = true;

@@ -130,6 +130,17 @@ class LiveCausesTest {
         assertThat(progress()).isEqualTo(status);
     }
 
+    /** n3 is down, and n1 reports members that the operator has long replaced. */
+    @ParameterizedTest
+    @CsvSource({"n1 n2, BROKEN", "n1 n3, UNDECIDED", "'n1 n2 n3,n1 n3', UNDECIDED"})
+    void aMajorityIsOneOfEachPossibleMembership(String memberships, Verdict.Status status) {
+        action(100, ControllerAction.What.MEMBERS, "-", memberships);
+        action(200, ControllerAction.What.DOWN, "n3", "");
+        events.add(new LiveEvent(BEGAN + 300 * MILLI, "n1", LiveEvent.What.MEMBERS, "n2 n3", 0));
+
+        assertThat(progress()).isEqualTo(status);
+    }
+
     @ParameterizedTest
     @CsvSource({"HALTED, UNDECIDED", "HALTED_ITSELF, BROKEN"})
     void onlyADiskExcusesAHalt(LiveEvent.What halt, Verdict.Status status) {

@@ -96,6 +96,20 @@ class VerdictTwinsTest {
                 """, Verdict.Status.HELD);
     }
 
+    /** The new members have no majority, so the change is never committed. */
+    @Test
+    @Tag("long")
+    void aChangeOfMembersThatCostsTheMajorityExcusesAStall() {
+        assertTwins("""
+            duration: 10s
+            measure: { warmup: 0s, start: running }
+            nodes: { group: { protocol: raft, count: 3, leader: n1 }, raft: { electionTimeout: 1s..2s } }
+            workload: { arrivals: { constant: 10/s }, operations: { write: 100% }, timeout: 500ms, giveUp: 1s }
+            faults: [{ at: 3s, crash: n3 }]
+            operator: [{ at: 4s, remove: n2, giveUp: 2s }]
+            """, Verdict.Status.BROKEN);
+    }
+
     /** The mean is that of 8 s and almost 0 s. */
     @Test
     @Tag("long")

@@ -173,7 +173,8 @@ public final class Membership {
         changing(null);
     }
 
-    private List<NavigableSet<NodeId>> possible() {
+    /** Returns each membership that may be in effect. They are shared: do not change them. */
+    public List<NavigableSet<NodeId>> possible() {
         if (pending == null) {
             return settled;
         }
