@@ -100,6 +100,24 @@ class SteadyStateTest {
         }
     }
 
+    /** The window allows ten writes a second. */
+    @ParameterizedTest
+    @CsvSource({"1, 16", "0, 5"})
+    void aFollowerThatStaysDownDoesNotExplainAFullWindow(double overloaded, int rate) {
+        String scenario = """
+            duration: 20s
+            network: { latency: 50ms }
+            nodes:
+              group: { protocol: raft, count: 3, leader: n1 }
+              raft: { maxEntriesPerAppend: 1, maxInflightAppends: 1, electionTimeout: 2s..3s, heartbeat: 500ms }
+            workload: { arrivals: { constant: %d/s }, operations: { write: 100%% }, timeout: 60s, giveUp: 60s }
+            measure: { start: running }
+            faults: [{ at: 1s, crash: n3 }]
+            """.formatted(rate);
+
+        assertThat(InlineTrials.trial(scenario).measures()).containsEntry("overloaded", overloaded);
+    }
+
     /** With a drift, the capacity is not calculated. */
     @ParameterizedTest
     @CsvSource({

@@ -74,11 +74,11 @@ public final class LoadCourse {
 
     void spent(long began, OperationCause cause, double nanos) {
         if (began >= lateFrom) {
-            queueingLead += isOverload.test(cause) ? nanos : -nanos;
+            queueingLead += isOverload.test(cause) || cause.isQueue() ? nanos : -nanos;
         }
     }
 
-    /** Returns true if the operations of the last quarter of the load spent most of their time at CPUs, disks or links. */
+    /** Returns true if the operations of the last quarter of the load spent most of their time at CPUs, disks, links or a full window. */
     public boolean endsQueueing() {
         return queueingLead > 0;
     }
