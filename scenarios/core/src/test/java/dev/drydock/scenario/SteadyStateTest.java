@@ -53,6 +53,27 @@ class SteadyStateTest {
         assertThat(group(cpu, arrivals, fault, "")).containsEntry("overloaded", overloaded);
     }
 
+    /** Without the outage, the server would be busy for at most 60 % of the time. */
+    @ParameterizedTest
+    @CsvSource({"1ms", "30ms"})
+    void anOutageOfTheGroupOverloadsNoCallerWhateverItsWork(String work) {
+        String scenario = """
+            duration: 14s
+            measure: { warmup: 0s, start: running }
+            nodes: { group: { protocol: raft, count: 1 } }
+            services:
+              api:
+                traffic: { arrivals: { constant: 20/s } }
+                work: %s
+                holdsCore: true
+                balancer: { policy: random }
+                calls: [{ service: group, operations: { write: 100%% }, caller: { timeout: 500ms } }]
+            faults: [{ at: 1s, for: 13.5s, pause: n1 }]
+            """.formatted(work);
+
+        assertThat(InlineTrials.trial(scenario).measures()).containsEntry("overloaded", 0.0);
+    }
+
     /** The capacity is 20/s. A follower's faults do not change it; one that passes must leave time to see the backlog grow. */
     @ParameterizedTest
     @Tag("simulation")

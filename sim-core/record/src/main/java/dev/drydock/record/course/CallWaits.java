@@ -75,13 +75,21 @@ public class CallWaits {
 
     /** Returns the times in which trouble of the group held up calls, without slowness that stays: an outage is no overload. */
     public final List<FaultBand> passing() {
-        return troubles().stream()
-                .filter(spell -> spell.until() < end
-                        || largest(List.of(spell), OperationCause::isTrouble)
-                                .filter(OperationCause::isOfWholeGroup)
-                                .isPresent())
-                .map(spell -> new FaultBand("fault", spell.from(), spell.until()))
-                .toList();
+        List<FaultBand> bands = new ArrayList<>();
+        long drained = -1;
+        for (Spell spell : troubles()) {
+            boolean outage = largest(List.of(spell), OperationCause::isTrouble)
+                    .filter(OperationCause::isOfWholeGroup)
+                    .isPresent();
+            if (outage || spell.until() < end) {
+                // An outage goes on while a server works between its calls.
+                long from =
+                        outage && spell.from() <= drained ? bands.removeLast().fromNanos() : spell.from();
+                bands.add(new FaultBand("fault", from, spell.until()));
+            }
+            drained = outage ? spell.drained() : -1;
+        }
+        return bands;
     }
 
     /** Returns the mean number of calls that began in an interval between two times. */
