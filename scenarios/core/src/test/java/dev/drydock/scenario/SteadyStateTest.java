@@ -139,14 +139,6 @@ class SteadyStateTest {
         assertThat(InlineTrials.trial(scenario).measures()).containsEntry("overloaded", overloaded);
     }
 
-    /** With a drift, the capacity is not calculated. */
-    @ParameterizedTest
-    @CsvSource({
-        "1, 150, ''",
-        "0, 50, ''",
-        "1, 150, 'drift: [ { at: 1s, speed: 1.01 } ]'",
-        "0, 50, 'drift: [ { at: 1s, speed: 1.01 } ]'"
-    })
     @Test
     void refusalsDoNotHideACollapse() {
         String scenario = """
@@ -158,6 +150,14 @@ class SteadyStateTest {
         assertThat(InlineTrials.trial(scenario).measures().get("overloaded")).isOne();
     }
 
+    /** With a drift, the capacity is not calculated. */
+    @ParameterizedTest
+    @CsvSource({
+        "1, 150, ''",
+        "0, 50, ''",
+        "1, 150, 'drift: [ { at: 1s, speed: 1.01 } ]'",
+        "0, 50, 'drift: [ { at: 1s, speed: 1.01 } ]'"
+    })
     void aSpikeExcusesAServiceOnlyIfItCanServeTheFinalRate(double overloaded, int rate, String servers) {
         String scenario = """
             duration: 20s
