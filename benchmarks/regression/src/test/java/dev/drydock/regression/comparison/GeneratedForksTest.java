@@ -284,7 +284,7 @@ class GeneratedForksTest {
             }
             Compared one = compare(0, 1, drawn.forks(true, 6), drawn.forks(true, 7), DecisionRule.of(0.5, 1));
             for (Compared few : List.of(one, sinceSaved(next, drawn.forks(true, 9), 1))) {
-                String kind = few == one ? "pair" : "fork";
+                String kind = few.equals(one) ? "pair" : "fork";
                 Compared since = sinceSaved(few, drawn.forks(true, 8));
                 count("saved " + kind, since.hasWorseCounts() && since.reasons().isEmpty());
                 Curve curve = curveOfBytes(List.of(few));
