@@ -41,8 +41,8 @@ final class CallingServers {
                 .collect(Collectors.toSet());
     }
 
-    /** Tells them when the run starts and how long its load lasts, now and after each restart. */
-    void begin(long start, long durationNanos) {
+    /** Tells them when the run starts, now and after each restart. */
+    void begin(long start) {
         processes.inParallel(names, name -> {
             Map<Integer, Integer> byLife = new HashMap<>();
             processes
@@ -52,7 +52,6 @@ final class CallingServers {
                             Callees.START,
                             () -> new Callees.Start(
                                     start,
-                                    durationNanos,
                                     byLife.computeIfAbsent(processes.lives(name), life -> blocks.incrementAndGet())));
         });
     }

@@ -226,7 +226,7 @@ public final class Conductor {
             end.require(this::awaitAll);
             long start = System.nanoTime() + LEAD;
             end.require(() -> begin(plan.members().stream().map(Member::name).toList(), start));
-            end.require(() -> callers.begin(start, plan.window().durationNanos()));
+            end.require(() -> callers.begin(start));
             if (!end.goThrough(() -> runLoad(start))) {
                 if (System.nanoTime() <= start + plan.window().warmupNanos()) {
                     throw new CancellationException(

@@ -41,6 +41,9 @@ public final class Callees {
     /** The client processes of one life of a server. No other life uses their numbers, and so their sessions and values. */
     private static final int PROCESSES_PER_BLOCK = 1 << 21;
 
+    /** Calls wait until {@link #END}: a server that thaws would give them up before it has read their answers. */
+    private static final long NEVER = Long.MAX_VALUE / 2;
+
     private final ObjectWriter json = Plans.json().writerFor(CallLine.class);
     private final CallsPlan plan;
     private final LoadLoop loop;
@@ -59,17 +62,15 @@ public final class Callees {
 
     private final List<Runnable> early = new ArrayList<>();
     private boolean started;
-    private long until;
     private int outstanding;
 
     /**
      * What each life of a server must know before it calls.
      *
      * @param at the start of the run, by {@link System#nanoTime}
-     * @param until the end of the load, since the start of the run
      * @param block the range of client numbers reserved for it, from 1
      */
-    public record Start(long at, long until, int block) {}
+    public record Start(long at, int block) {}
 
     /** Prepares the calls of a server, and registers their commands and metrics. */
     public Callees(Loop thread, ProcessContext context, ServerPart part) {
@@ -103,7 +104,6 @@ public final class Callees {
     private void start(Start start) {
         if (!started) {
             started = true;
-            until = start.until();
             loop.start(start.at());
             clients.ifPresent(each -> {
                 each.store.firstProcess = Math.multiplyExact(start.block(), PROCESSES_PER_BLOCK);
@@ -165,7 +165,7 @@ public final class Callees {
                 .collect(Collectors.joining(","));
         long now = loop.now();
         WorkRequest.Sent sent =
-                new WorkRequest.Sent(demand.id(), balancer, now, now, until, TrialData.Served.PATIENCE_NANOS, true);
+                new WorkRequest.Sent(demand.id(), balancer, now, now, NEVER, TrialData.Served.PATIENCE_NANOS, true);
         ServiceCall made = new ServiceCall(
                 of, service.name(), sent, WorkWire.headers(works, demand.key(), demand.priority()), then);
         unreported.add(made);

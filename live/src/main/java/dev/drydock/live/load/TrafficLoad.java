@@ -80,7 +80,7 @@ public final class TrafficLoad extends Generator {
                 balancer,
                 due.intended(),
                 now,
-                part.untilNanos(),
+                Math.max(due.intended(), part.untilNanos()) + part.patienceNanos(),
                 part.patienceNanos(),
                 false);
         WorkRequest request = new WorkRequest(loop, sent, headers, how -> end(due, how));

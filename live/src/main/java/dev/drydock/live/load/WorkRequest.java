@@ -10,8 +10,6 @@ import java.util.function.Consumer;
 
 /** A request to a balancer, from a load generator or from a server that calls another service. */
 final class WorkRequest extends OutgoingRequest {
-    private static final long NEVER = Long.MAX_VALUE / 2;
-
     private final LoadLoop loop;
     private final Sent sent;
     private final Consumer<Arrived> then;
@@ -23,12 +21,11 @@ final class WorkRequest extends OutgoingRequest {
      * What is known of a request when it is sent. Times are since the start of the run.
      *
      * @param id see {@link WorkHeaders#REQUEST}
-     * @param until the end of the load
-     * @param patience how long it waits after the load; after its arrival if others need its connection
-     * @param byServer true if it ends when its balancer answers, because a fault can keep a server from reading that. It
-     *     then waits until {@link Callees#END}, since a server that thaws would give it up before it has read the answer.
+     * @param latest when it is given up
+     * @param patience how long it waits after its arrival if others need its connection
+     * @param byServer true if it ends when its balancer answers, because a fault can keep a server from reading that
      */
-    record Sent(long id, int balancer, long intended, long at, long until, long patience, boolean byServer) {}
+    record Sent(long id, int balancer, long intended, long at, long latest, long patience, boolean byServer) {}
 
     WorkRequest(LoadLoop loop, Sent sent, HeaderText headers, Consumer<Arrived> then) {
         super(
@@ -36,7 +33,7 @@ final class WorkRequest extends OutgoingRequest {
                 "/work",
                 headers.with(WorkHeaders.REQUEST, sent.id()).with(WorkHeaders.ANNOUNCE, 1),
                 NOTHING,
-                loop.machineTime(sent.byServer() ? NEVER : Math.max(sent.intended(), sent.until()) + sent.patience()));
+                loop.machineTime(sent.latest()));
         this.loop = loop;
         this.sent = sent;
         this.then = then;

@@ -103,9 +103,7 @@ class CalleesTest {
                 Optional.empty(),
                 calls));
         servers.control(
-                server,
-                Callees.START,
-                Plans.json().writeValueAsString(new Callees.Start(System.nanoTime(), 0, ++blocks)));
+                server, Callees.START, Plans.json().writeValueAsString(new Callees.Start(System.nanoTime(), ++blocks)));
         return server;
     }
 
