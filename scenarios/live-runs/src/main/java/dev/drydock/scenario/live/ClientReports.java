@@ -120,13 +120,12 @@ final class ClientReports {
                 .filter(call -> call.needed() > 0)
                 .map(CallSpec::service)
                 .toList();
-        int count = service.calls().calls().stream().mapToInt(CallSpec::count).sum();
         return new TrialData.Calls(
                 calls.get(service.name()),
                 service.calls().holdsCore(),
                 reachesGroup(service),
                 needed,
-                service.work().mean() / Math.max(1, count));
+                service.workPerCall());
     }
 
     private boolean reachesGroup(ServiceSpec service) {

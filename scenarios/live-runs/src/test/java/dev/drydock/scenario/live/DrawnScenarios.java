@@ -35,7 +35,7 @@ final class DrawnScenarios {
         return switch (kind) {
             case 0, 1 -> "services:\n  api: " + service(traffic());
             case 2 -> "services:\n  api: " + service(traffic() + ", " + calls()) + "\n  db: " + service("");
-            // Each live server has a client of its own, which changes whom it asks in a group without a leader.
+            // Each live server has a client of its own, so a leaderless group would get other requests.
             case 3 ->
                 group(one("raft", "multi-paxos"), "") + "\nservices:\n  api: "
                         + service(traffic() + ", calls: [{ service: group }]");

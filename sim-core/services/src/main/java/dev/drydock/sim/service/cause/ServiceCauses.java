@@ -11,7 +11,6 @@ import dev.drydock.record.course.Recording;
 import dev.drydock.record.course.TimeSplit;
 import dev.drydock.record.course.Window;
 import dev.drydock.sim.service.server.Slowdown;
-import dev.drydock.sim.service.spec.CallSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -155,8 +154,7 @@ public final class ServiceCauses {
 
     GroupWaits callsGroup(Function<OperationCause, Term> terms) {
         if (group == null) {
-            int calls = spec.calls().calls().stream().mapToInt(CallSpec::count).sum();
-            group = new GroupWaits(terms, end, spec.work().mean() / calls);
+            group = new GroupWaits(terms, end, spec.workPerCall());
         }
         return group;
     }

@@ -240,6 +240,12 @@ public record ServiceSpec(
         return perSecond * legs() * work.mean() / 1e9;
     }
 
+    /** Returns its mean work for a request, in nanoseconds, divided by the number of calls if it makes any. */
+    public double workPerCall() {
+        return work.mean()
+                / Math.max(1, calls.calls().stream().mapToInt(CallSpec::count).sum());
+    }
+
     /** Returns the number of servers that a request asks. */
     public int legs() {
         return fanOut.map(FanOutSpec::count).orElse(1);
