@@ -49,9 +49,9 @@ class ModulesTest {
         assertThat(Modules.withCode()).allSatisfy(module -> assertThat(page).contains("\n| [`" + module + "`]("));
     }
 
-    /** Otherwise CI takes it for a class that was left out by mistake. */
+    /** Otherwise the full check fails at its very end, because the class has no report. */
     @Test
-    void aClassWithOnlyLongTestsHasTheTagItself() throws IOException {
+    void everyClassHasATestThatCiRunsOrIsLongAsAWhole() throws IOException {
         for (String module : Modules.withCode()) {
             assertTags(module);
         }
@@ -62,10 +62,14 @@ class ModulesTest {
             for (Path file :
                     files.filter(each -> each.toString().endsWith("Test.java")).toList()) {
                 String source = Files.readString(file);
-                int tagged = matches("(?m)^ +(@Tag\\(\"long\"\\))", source).size();
+                assertThat(matches("(?m)^(@Tag\\(\"timed\"\\))", source))
+                        .as("the tags of the class %s; tag only the tests that need an idle machine", file)
+                        .isEmpty();
+                int tagged =
+                        matches("(?m)^ +(@Tag\\(\"(?:long|timed)\"\\))", source).size();
                 if (tagged > 0 && !source.contains("Test extends ")) {
                     assertThat(matches("(?m)^ +@(\\w*Test|TestFactory|Property|Example)\\b", source))
-                            .as("the tests of %s; move the tag to the class", file)
+                            .as("the tests of %s; add one that CI runs, or tag the class as long", file)
                             .hasSizeGreaterThan(tagged);
                 }
             }

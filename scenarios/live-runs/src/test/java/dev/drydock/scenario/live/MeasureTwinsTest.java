@@ -36,7 +36,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Each measure and each outcome of a check in a live trial of a drawn scenario lies among those of its simulated trials. The properties {@code first} and
  * {@code count} choose the scenarios.
  */
-@Tag("timed")
 class MeasureTwinsTest {
     private static final int SIMULATED_TRIALS = 200;
 
@@ -63,15 +62,12 @@ class MeasureTwinsTest {
         return LongStream.range(first, first + Long.getLong("count", 30)).boxed();
     }
 
+    @Tag("timed")
     @ParameterizedTest
     @MethodSource("seeds")
     void everyLiveMeasureIsOneThatTheSimulationGives(long seed) {
         String text = DrawnScenarios.of(seed);
-        VariantRecord simulated = ScenarioRun.of(new ScenarioText("test", text))
-                .withTrials(List.of(SIMULATED_TRIALS))
-                .run()
-                .variants()
-                .getFirst();
+        VariantRecord simulated = simulate(text, SIMULATED_TRIALS);
 
         Map<String, String> always = apart(live(text, 1), simulated);
         for (int trial = 2; trial <= LIVE_TRIALS && !always.isEmpty(); trial++) {
@@ -79,6 +75,31 @@ class MeasureTwinsTest {
         }
 
         assertThat(always).as(text).isEmpty();
+    }
+
+    /** Needs no idle machine, and keeps the comparison usable between its rare runs. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aDrawnScenarioCanRunLiveAndIsToldFromAnother(long seed) {
+        String text = DrawnScenarios.of(seed);
+        ScenarioRun scenario = ScenarioRun.of(new ScenarioText("test", text));
+        VariantRecord simulated = simulate(text, 3);
+
+        try (LiveMonitor monitor = monitor(scenario)) {
+            trials(text, monitor).require(scenario.loaded(), scenario.protocols());
+        }
+        assertThat(apart(simulate(text, 1), simulated)).as(text).isEmpty();
+        assertThat(apart(simulate(DrawnScenarios.of(seed + 1), 1), simulated))
+                .as(text)
+                .isNotEmpty();
+    }
+
+    private static VariantRecord simulate(String text, int trials) {
+        return ScenarioRun.of(new ScenarioText("test", text))
+                .withTrials(List.of(trials))
+                .run()
+                .variants()
+                .getFirst();
     }
 
     /** Returns the measures and checks that lie outside, by name. */
@@ -149,12 +170,19 @@ class MeasureTwinsTest {
                         .find();
     }
 
+    private LiveMonitor monitor(ScenarioRun scenario) {
+        return new LiveMonitor(new MonitorFiles(new RunFolder(folder)), scenario, "test", line -> {});
+    }
+
+    private static LiveTrials trials(String text, LiveMonitor monitor) {
+        return new LiveTrials(
+                () -> new ThreadFleet(name -> isKilledOrFrozen(name, text)), OPTIONS, monitor, step -> {});
+    }
+
     private VariantRecord live(String text, int seed) {
         ScenarioRun scenario = ScenarioRun.of(new ScenarioText("test", text), "seed=" + seed);
-        try (LiveMonitor monitor =
-                new LiveMonitor(new MonitorFiles(new RunFolder(folder)), scenario, "test", line -> {})) {
-            LiveTrials live = new LiveTrials(
-                    () -> new ThreadFleet(name -> isKilledOrFrozen(name, text)), OPTIONS, monitor, step -> {});
+        try (LiveMonitor monitor = monitor(scenario)) {
+            LiveTrials live = trials(text, monitor);
             live.require(scenario.loaded(), scenario.protocols());
             Runner runner = scenario.runnerOn(live, 1);
             runner.run(1);
