@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Replays the failed attempts of a live trial's operations, beside the events of the group, to find their causes. */
 final class OperationReplay {
@@ -153,24 +154,45 @@ final class OperationReplay {
     /**
      * Returns what a service's calls to the group waited for, after the trial.
      *
-     * @param unseen faults whose delays cannot be seen from outside, so that all of the wait for an answer may be due to them
+     * @param unseen faults whose delays cannot be seen from outside, so that all but the usual wait for an answer is put down to them
      */
     CallWaits waits(TrialData.Calls calls, List<FaultBand> unseen, long end) {
+        List<MadeCall.ToGroup> made = calls.made().stream()
+                .filter(MadeCall.ToGroup.class::isInstance)
+                .map(MadeCall.ToGroup.class::cast)
+                .toList();
+        long usual = usualAnswer(made, unseen);
         CallWaits waits = new CallWaits(end, calls.workPerCall());
-        for (MadeCall made : calls.made()) {
-            if (made instanceof MadeCall.ToGroup call) {
-                boolean met = unseen.stream()
-                        .anyMatch(fault -> fault.fromNanos() < call.ended() && call.began() < fault.untilNanos());
-                waits.count(call.began());
-                spent(call.attempted())
-                        .forEach((cause, nanos) -> waits.spread(
-                                met && cause == OperationCause.ANSWER ? OperationCause.FAULT : cause,
-                                nanos,
-                                call.began(),
-                                call.ended()));
-            }
+        for (MadeCall.ToGroup call : made) {
+            boolean met = meets(call, unseen);
+            waits.count(call.began());
+            spent(call.attempted()).forEach((cause, nanos) -> {
+                long added = met && cause == OperationCause.ANSWER ? Math.max(0, nanos - usual) : 0;
+                waits.spread(cause, nanos - added, call.began(), call.ended());
+                waits.spread(OperationCause.FAULT, added, call.began(), call.ended());
+            });
         }
         return waits;
+    }
+
+    /** Returns the lowest mean wait for an answer in a time without these faults. In the others, a backlog may be draining. */
+    private long usualAnswer(List<MadeCall.ToGroup> calls, List<FaultBand> faults) {
+        return calls.stream()
+                .filter(call -> !meets(call, faults) && spent(call.attempted()).containsKey(OperationCause.ANSWER))
+                .collect(Collectors.groupingBy(
+                        call -> faults.stream()
+                                .filter(fault -> fault.untilNanos() <= call.began())
+                                .count(),
+                        Collectors.averagingLong(call -> spent(call.attempted()).get(OperationCause.ANSWER))))
+                .values()
+                .stream()
+                .mapToLong(Math::round)
+                .min()
+                .orElse(0);
+    }
+
+    private static boolean meets(MadeCall.ToGroup call, List<FaultBand> faults) {
+        return faults.stream().anyMatch(fault -> fault.fromNanos() < call.ended() && call.began() < fault.untilNanos());
     }
 
     /** Returns true if the last operation without success was given up by its server. */

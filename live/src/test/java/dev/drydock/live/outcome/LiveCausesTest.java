@@ -226,11 +226,13 @@ class LiveCausesTest {
     /** Ten requests arrive each second, and each keeps the only core for its work and its call. */
     @ParameterizedTest
     @CsvSource({
-        "PAUSED, RESUMED, n2 n3, 21000, 5, 500, 0",
-        "FAULT, OVER, -, 19400, 5, 500, 0",
-        "FAULT, OVER, -, 19400, 50, 500, 0",
-        "FAULT, OVER, -, 19500, 200, 10, 1",
-        "FAULT, OVER, -, 21000, 5, 500, 1"
+        "PAUSED, RESUMED, n2 n3, 21000, 5, 10, 500, 0",
+        "FAULT, OVER, -, 19400, 5, 10, 500, 0",
+        "FAULT, OVER, -, 19400, 50, 10, 500, 0",
+        "FAULT, OVER, -, 19400, 5, 80, 500, 0",
+        "FAULT, OVER, -, 19500, 200, 10, 10, 1",
+        "FAULT, OVER, -, 19500, 5, 130, 140, 1",
+        "FAULT, OVER, -, 21000, 5, 10, 500, 1"
     })
     void aFaultExplainsABacklogByTheTimeOfAllItsCalls(
             ControllerAction.What begins,
@@ -238,6 +240,7 @@ class LiveCausesTest {
             String subjects,
             long until,
             long ownWork,
+            long usual,
             long delay,
             double overloaded) {
         work = ownWork;
@@ -250,7 +253,7 @@ class LiveCausesTest {
         for (long at = 0, free = 0; at < 20_000; at += 100) {
             long sent = Math.max(at, free) + work;
             boolean hit = sent >= 2_000 && sent < until;
-            long ended = sent + (hit ? delay : 10);
+            long ended = sent + (hit ? delay : usual);
             writes.add(
                     hit && begins == ControllerAction.What.PAUSED
                             ? write(sent, sent, ended, Outcome.INFO, failed(How.TIMED_OUT, 0, ended, 0))
