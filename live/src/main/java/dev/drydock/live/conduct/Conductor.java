@@ -1,48 +1,19 @@
 package dev.drydock.live.conduct;
 
-import dev.drydock.live.conduct.RunPlan.Group;
-import dev.drydock.live.conduct.RunPlan.Window;
-import dev.drydock.live.discovery.Unserved;
-import dev.drydock.live.fleet.Capabilities;
 import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.fleet.FleetProcessSpec;
 import dev.drydock.live.fleet.ProcessAddress;
 import dev.drydock.live.fleet.ProcessFleet;
-import dev.drydock.live.load.CallLog;
-import dev.drydock.live.load.LoadResults;
-import dev.drydock.live.outcome.ControllerAction;
-import dev.drydock.live.outcome.ControllerAction.What;
-import dev.drydock.live.outcome.MachineUse;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.ProcessPlan;
-import dev.drydock.live.plan.ProxyPart;
-import dev.drydock.live.plan.ServerPart;
-import dev.drydock.live.plan.StorePlan;
 import dev.drydock.live.plan.SystemPart;
 import dev.drydock.live.process.ControlPort;
-import dev.drydock.live.process.LiveEvent;
-import dev.drydock.live.system.SystemProcess;
-import dev.drydock.protocol.NodeId;
-import dev.drydock.record.LiveRecord;
-import dev.drydock.record.TimelineEvent;
-import dev.drydock.sim.fault.NodeMeans;
-import dev.drydock.sim.node.Membership;
-import dev.drydock.sim.operator.OperatorObserver;
 import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.Base64;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /**
  * Executes one run: creates and starts its processes, begins the load at a common time, injects the planned faults,
@@ -50,9 +21,6 @@ import java.util.stream.Collectors;
  */
 public final class Conductor {
     private static final long SECOND = 1_000_000_000L;
-    private static final long READY_PATIENCE = 180 * SECOND;
-    private static final long ELECTION_PATIENCE = 20 * SECOND;
-    private static final long LEAD = SECOND / 2;
     private static final long WATCHDOG = 20 * SECOND;
 
     private final ProcessFleet fleet;
@@ -122,7 +90,8 @@ public final class Conductor {
                 end.require(() -> startAll(plan, token, processes));
                 try (RunAccess access = RunAccess.open(run, plan.members(), token)) {
                     access.report(progress);
-                    return new Execution(plan, processes, counting, watch, output, runLog, control).execute();
+                    return new Execution(plan, processes, counting, watch, output, runLog, control, end, progress)
+                            .execute(fleet::capabilities);
                 }
             } catch (FleetException e) {
                 processes.health().checkAllAlive();
@@ -173,344 +142,6 @@ public final class Conductor {
     private static void requireNotInterrupted() throws InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();
-        }
-    }
-
-    /** One run, from the moment its processes have been started. */
-    private final class Execution {
-        private final RunPlan plan;
-        private final Processes processes;
-        private final CounterLog counting;
-        private final ProcessWatch watch;
-        private final ProcessOutput output;
-        private final Generators generators;
-        private final CallingServers callers;
-        private final Control control;
-        private final List<String> nodes;
-        private final RunLog logbook;
-        private final Optional<RegistryRun> registry;
-        private List<Unserved> unserved = List.of();
-        private String version = "";
-        private List<LiveRecord.Sampled> starts = List.of();
-        /** Events up to the durability test, which is not part of the measured run. */
-        private List<LiveEvent> events = List.of();
-
-        private List<ControllerAction> actions = List.of();
-        private final MachineLoad load = new MachineLoad();
-        private OptionalLong stopped = OptionalLong.empty();
-        private Map<String, LoadResults> results = Map.of();
-        private Map<String, CallLog> calls = Map.of();
-
-        Execution(
-                RunPlan plan,
-                Processes processes,
-                CounterLog counting,
-                ProcessWatch watch,
-                ProcessOutput output,
-                RunLog runLog,
-                Control control) {
-            this.logbook = runLog;
-            this.control = control;
-            this.plan = plan;
-            this.processes = processes;
-            this.counting = counting;
-            this.watch = watch;
-            this.output = output;
-            this.registry = plan.registry().map(each -> new RegistryRun(plan, each, processes));
-            this.nodes = plan.group().map(Group::names).orElse(List.of());
-            this.callers = new CallingServers(processes, plan.members());
-            this.generators = new Generators(processes, control, runLog, plan.members());
-        }
-
-        RunResults execute() throws InterruptedException {
-            end.require(this::awaitAll);
-            long start = System.nanoTime() + LEAD;
-            end.require(() -> begin(plan.members().stream().map(Member::name).toList(), start));
-            end.require(() -> callers.begin(start));
-            if (!end.goThrough(() -> runLoad(start))) {
-                if (System.nanoTime() <= start + plan.window().warmupNanos()) {
-                    throw new CancellationException(
-                            "the run was stopped during its warm-up, so there is nothing to report");
-                }
-                stopped = OptionalLong.of(generators.end());
-            }
-            counting.read();
-            counting.close();
-            registry.ifPresent(each -> unserved = each.unserved(logbook));
-            events = output.all();
-            actions = logbook.actions();
-            starts = processes.starts();
-            end.collect(() -> calls = callers.end(output));
-            boolean proven = !plan.proof() || nodes.isEmpty() || end.goThrough(this::testDurability);
-            if (!proven || stopped.isPresent()) {
-                // Frees processors for the load generators, which still have to deliver their results.
-                end.collect(() -> processes.inParallel(underLoad(), processes::end));
-            }
-            return results(start);
-        }
-
-        /** Returns the names of all processes except the load generators. */
-        private List<String> underLoad() {
-            return plan.members().stream()
-                    .filter(member -> member.kind() != Member.Kind.LOAD)
-                    .map(Member::name)
-                    .toList();
-        }
-
-        /** Runs from the beginning of the load to the durability test. */
-        private void runLoad(long start) throws InterruptedException {
-            Window window = plan.window();
-            progress.accept("running for " + window.durationNanos() / SECOND + " s");
-            RunWorld world = new RunWorld(start, plan.streams());
-            logbook.follow(world::instant);
-            world.timer(this::endWarmup).arm(window.warmupNanos());
-            // First, so that a registry's leader is gone when a server crashes at the same instant.
-            Optional<LiveOperator> operator = plan.group().map(group -> start(group, world));
-            plan.serverFaults()
-                    .forEach((service, faults) -> faults.start(
-                            world,
-                            new LiveServers(service, plan.members(), processes, logbook, counting::read),
-                            logbook));
-            world.runUntil(window.durationNanos());
-            load.end();
-            if (plan.group().filter(this::isRecovering).isPresent()) {
-                logbook.log(start + window.durationNanos(), What.RECOVERING, "-", "");
-            }
-            plan.group().ifPresent(group -> group.faults().missing().forEach(logbook::addMissing));
-            plan.serverFaults().values().forEach(faults -> faults.tooLate().forEach(logbook::addMissing));
-            operator.ifPresent(one -> one.missing().forEach(logbook::addMissing));
-            counting.read();
-            awaitLoad(world, window.durationNanos() + window.graceNanos());
-            // Only the group is needed again. A server that thawed now would add operations to the trial.
-            logbook.log(What.HEALING, "-", "");
-            plan.group().ifPresent(group -> group.faults().heal());
-            processes.inParallel(underLoad(), processes.health()::checkAnswers);
-        }
-
-        private boolean isRecovering(Group group) {
-            return group.faults().open() > 0
-                    || nodes.stream().anyMatch(node -> processes.state(node) == NodeMeans.State.STARTING);
-        }
-
-        private LiveOperator start(Group group, RunWorld world) {
-            LiveNodes liveNodes = new LiveNodes(group, generators.storeClients(), processes, logbook, counting::read);
-            group.faults().start(world, liveNodes, logbook);
-            LiveOperator operator = new LiveOperator(
-                    world, group.agenda(), liveNodes, observer(liveNodes.membership()), clients(group), control);
-            operator.start();
-            return operator;
-        }
-
-        private void endWarmup() {
-            // First, because overloaded processes may answer only when the load is over.
-            load.begin();
-            counting.read();
-            processes.inParallel(
-                    processes.names(), name -> processes.commands().send(name, "/control/forget", Map.of()));
-        }
-
-        private void awaitAll() throws InterruptedException {
-            long until = System.nanoTime() + READY_PATIENCE;
-            for (String name : processes.names()) {
-                if (!processes.awaitReady(name, until)) {
-                    throw new FleetException(whyNotReady(name));
-                }
-                processes.commands().catchUp(name);
-            }
-            if (!plan.tenancy().tenants().isEmpty()) {
-                progress.accept("warming up, then setting the limits of the containers");
-                plan.tenancy().moveIn(plan.members(), processes, control);
-                counting.read();
-            }
-            if (registry.isPresent()) {
-                registry.get().settle(System.nanoTime() + READY_PATIENCE, progress);
-            } else if (plan.members().getFirst().part() instanceof SystemPart part
-                    && part.system() instanceof StorePlan store) {
-                awaitStore(store);
-            } else if (plan.group().filter(Group::electsFirst).isPresent()) {
-                elect();
-            }
-            plan.members().stream()
-                    .filter(member -> member.part() instanceof SystemPart || member.part() instanceof ProxyPart)
-                    .findFirst()
-                    .map(real -> processes.commands().send(real.name(), SystemProcess.VERSION, null))
-                    .ifPresent(answer -> version = answer.path("version").asString(""));
-        }
-
-        /** Starts the protocol of the nodes ahead of the load, and waits for a leader. The run goes on without one, too. */
-        private void elect() throws InterruptedException {
-            long start = System.nanoTime() + LEAD;
-            begin(nodes, start);
-            new Settling(processes, nodes, "the group", start + ELECTION_PATIENCE)
-                    .comesTrue(() -> processes.leader(nodes) != null);
-            // What the election has cost is no part of the trial.
-            counting.read();
-        }
-
-        private void awaitStore(StorePlan store) throws InterruptedException {
-            progress.accept("waiting until " + store.name() + " has a leader");
-            new Settling(processes, nodes, store.name(), System.nanoTime() + READY_PATIENCE + 4 * store.timeoutNanos())
-                    .awaitLeader();
-            generators.warmUp();
-        }
-
-        private String whyNotReady(String name) {
-            String sentence = name + " did not get ready in time";
-            List<String> words = processes.container(name).lastErrors();
-            return words.isEmpty() ? sentence : sentence + "; its last output: " + words.getLast();
-        }
-
-        private void begin(List<String> names, long start) {
-            names.forEach(name ->
-                    processes.commands().begin(name, start, plan.window().intervalNanos()));
-        }
-
-        /** Waits until the load generators have no operation in progress, at the latest until this time. */
-        private void awaitLoad(RunWorld world, long latest) throws InterruptedException {
-            while (world.now() < latest && !(generators.areIdle() && callers.areIdle())) {
-                world.runUntil(Math.min(latest, world.now() + SECOND / 5));
-            }
-        }
-
-        /** Records the operator's tasks, and informs the clients of changed members. */
-        private OperatorObserver observer(Membership membership) {
-            return new OperatorObserver() {
-                @Override
-                public void asked(String what) {
-                    logbook.log(What.ASKED, "-", what);
-                    updateMembers(membership);
-                }
-
-                @Override
-                public void answered(String what, TimelineEvent.Kind how, String why) {
-                    logbook.log(What.valueOf(how.name()), "-", why.isEmpty() ? what : what + ": " + why);
-                    updateMembers(membership);
-                }
-
-                @Override
-                public void remarked(String text) {
-                    logbook.remarked(text);
-                }
-            };
-        }
-
-        private void updateMembers(Membership membership) {
-            logbook.log(
-                    What.MEMBERS,
-                    "-",
-                    membership.possible().stream()
-                            .map(members ->
-                                    members.stream().map(NodeId::toString).collect(Collectors.joining(" ")))
-                            .collect(Collectors.joining(",")));
-            generators.updateMembers(membership);
-        }
-
-        /** Returns the client addresses of a group's nodes, ordered by node number. */
-        private List<Address> clients(Group group) {
-            Map<String, Address> clients = new HashMap<>();
-            plan.members()
-                    .forEach(member -> clients.put(member.name(), member.at().client()));
-            return group.names().stream().map(clients::get).toList();
-        }
-
-        /** Kills all nodes at once, restarts them, and reads every key that was ever written. */
-        private void testDurability() throws InterruptedException {
-            progress.accept("testing durability: killing all nodes at once, then reading every key");
-            processes.inParallel(nodes, node -> processes.kill(node, "all at once"));
-            processes.startStopped(nodes);
-            long until = System.nanoTime() + READY_PATIENCE;
-            for (String node : nodes) {
-                if (!processes.awaitReady(node, until)) {
-                    logbook.addNote(whyNotReady(node) + ".");
-                }
-            }
-            generators.readEverything(calls.values().stream()
-                    .flatMap(CallLog::writtenKeys)
-                    .distinct()
-                    .toList());
-        }
-
-        private RunResults results(long start) throws InterruptedException {
-            progress.accept("collecting results");
-            end.collect(() -> results = generators.results());
-            watch.close();
-            end.collect(processes.health()::checkAllAlive);
-            output.shortened()
-                    .forEach(name -> logbook.addNote(
-                            name + " emitted too many events, so some of its remarks and traced steps are missing."));
-            output.otherLines().forEach(line -> logbook.addNote("A process printed: " + line));
-            List<LiveRecord.Sampled> sampled = new ArrayList<>(starts);
-            sampled.addAll(counting.sampled());
-            Capabilities capabilities = fleet.capabilities();
-            LiveRecord live = new LiveRecord(
-                    capabilities.engine(),
-                    featureTexts(capabilities),
-                    sampled,
-                    usage(start),
-                    logbook.notes(),
-                    servers());
-            Set<String> limited = new HashSet<>(processes.slowed());
-            plan.tenancy().tenants().forEach(tenant -> limited.add(tenant.process()));
-            MachineUse use = new MachineUse(load.busyShare(), limited);
-            return new RunResults(
-                    start,
-                    events,
-                    actions,
-                    results,
-                    calls,
-                    counting.counted(),
-                    live,
-                    use,
-                    logbook.missing(),
-                    stopped,
-                    unserved,
-                    version,
-                    plan.tenancy()
-                            .use(
-                                    watch.samples(),
-                                    start + plan.window().warmupNanos(),
-                                    Math.min(
-                                            stopped.orElse(Long.MAX_VALUE),
-                                            start + plan.window().durationNanos())));
-        }
-
-        private List<LiveRecord.Server> servers() {
-            List<LiveRecord.Server> servers = new ArrayList<>();
-            for (Member member : plan.members()) {
-                if (member.kind() == Member.Kind.SERVER && member.part() instanceof ServerPart part) {
-                    servers.add(new LiveRecord.Server(
-                            member.name(),
-                            part.service(),
-                            "s" + (part.number() + 1),
-                            part.cores(),
-                            part.manner() != ServerPart.Manner.SLEEP));
-                }
-            }
-            return servers;
-        }
-
-        private static List<String> featureTexts(Capabilities capabilities) {
-            return capabilities.features().stream()
-                    .map(feature ->
-                            feature.kind().name().toLowerCase(Locale.ROOT).replace('_', ' ')
-                                    + (feature.works() ? ": " : " does not work: ")
-                                    + feature.detail())
-                    .toList();
-        }
-
-        private List<LiveRecord.Usage> usage(long start) {
-            return watch.samples().stream()
-                    .map(sample -> new LiveRecord.Usage(
-                            sample.used().timeNanos() - start,
-                            sample.process(),
-                            sample.used().processorNanos(),
-                            sample.used().throttledNanos(),
-                            sample.used().memoryBytes(),
-                            sample.used().writtenBytes(),
-                            sample.used().sentBytes(),
-                            sample.used().systemNanos(),
-                            sample.used().memoryLimitBytes()))
-                    .toList();
         }
     }
 }
