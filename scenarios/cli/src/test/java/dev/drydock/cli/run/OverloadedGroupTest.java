@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OverloadedGroupTest {
     private static final String GROUP = """
@@ -77,6 +79,24 @@ class OverloadedGroupTest {
                 .containsPattern("growing backlog +0 % +0 % +100 %")
                 .contains("Highest throughput")
                 .doesNotContain("storm", "≥: the");
+    }
+
+    /** The group commits one write per round trip, which is 25 a second. */
+    @ParameterizedTest
+    @ValueSource(strings = {"0%", "2%"})
+    @Tag("simulation")
+    void aCollapseBehindAFullWindowIsAnOverload(String loss) {
+        Answered run = Answered.by(folder, "run", """
+            duration: 12s
+            measure: { warmup: 3s, trials: 2 }
+            network: { latency: 20ms }
+            nodes: { group: { protocol: raft, count: 3 }, raft: { maxEntriesPerAppend: 1, maxInflightAppends: 1 } }
+            workload: { arrivals: { constant: 41/s }, timeout: 500ms, giveUp: 2s, operations: { write: 100% } }
+            """, "--set", "network.loss=" + loss);
+
+        assertThat(run.json().at("/variants/0/measures/overloaded/min").asDouble())
+                .isEqualTo(1);
+        assertThat(run.text()).containsPattern("behind a full window +(never answered +)?(9\\d|100)");
     }
 
     @Test

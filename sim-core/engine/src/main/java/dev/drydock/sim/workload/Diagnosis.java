@@ -329,10 +329,11 @@ public final class Diagnosis {
             return OperationCause.SHORT_TIMEOUT;
         }
         OperationCause among = amongNodes(attempt.node, now - attempt.handled, now);
-        if (among != OperationCause.REPLICATION) {
+        boolean full = attempt.writes && 2 * (accounts.holds.full(attempt.node) - attempt.full) > age;
+        // During a long wait behind a full window, some message is likely to be lost too.
+        if (among != OperationCause.REPLICATION && !full) {
             return among;
         }
-        boolean full = attempt.writes && 2 * (accounts.holds.full(attempt.node) - attempt.full) > age;
         // Without a leader, the request may have been passed on to any node.
         boolean anywhere = !condition.hasLeaders() && age > ROUND_TRIPS * network.longestRoundTrip(attempt.node);
         boolean overdue =

@@ -74,7 +74,7 @@ public final class LoadCourse {
 
     void spent(long began, OperationCause cause, double nanos) {
         if (began >= lateFrom) {
-            queueingLead += isOverload.test(cause) || cause.isQueue() ? nanos : -nanos;
+            queueingLead += isOverload.test(cause) ? nanos : -nanos;
         }
     }
 

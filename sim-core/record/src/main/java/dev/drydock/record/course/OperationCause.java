@@ -83,10 +83,10 @@ public enum OperationCause {
         return this == PROCESSOR || this == BANDWIDTH || this == WINDOW;
     }
 
-    /** Returns true for a wait for a processor, a disk or a link that has too much to do. */
+    /** Returns true for a wait for a processor, a disk, a link or a window that has too much to do. */
     public boolean isOverload() {
         return switch (this) {
-            case PROCESSOR, SLOW_PROCESSOR, CORES_SHARED, THROTTLED, DISK, SLOW_DISK, BANDWIDTH -> true;
+            case PROCESSOR, SLOW_PROCESSOR, CORES_SHARED, THROTTLED, DISK, SLOW_DISK, BANDWIDTH, WINDOW -> true;
             default -> false;
         };
     }

@@ -126,7 +126,7 @@ public final class OperationCauses {
         return shard >= 0 ? shard : Math.max(0, ofTimes.heaviest(cause.number()));
     }
 
-    /** Returns true if a shard lost most of its last lost operations to a busy processor, disk or link. */
+    /** Returns true if a shard lost most of its last lost operations to overload. */
     public boolean endsOverloaded(int shard) {
         return overloadLead[shard] > 0;
     }
