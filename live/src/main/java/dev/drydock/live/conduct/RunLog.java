@@ -31,14 +31,18 @@ final class RunLog implements FaultObserver {
      * @param at by {@link System#nanoTime}
      */
     synchronized void log(long at, What what, String subject, String text) {
-        actions.add(new ControllerAction(at, what, subject, text, null, instant.getAsLong()));
+        add(new ControllerAction(at, what, subject, text, null, instant.getAsLong()));
+    }
+
+    private synchronized void add(ControllerAction action) {
+        actions.add(action);
     }
 
     @Override
     public synchronized Runnable began(String what, Disruption disruption, boolean cuts) {
-        actions.add(new ControllerAction(
-                System.nanoTime(), cuts ? What.CUT : What.FAULT, "-", what, disruption, instant.getAsLong()));
-        return () -> log(What.OVER, "-", what);
+        long began = instant.getAsLong();
+        add(new ControllerAction(System.nanoTime(), cuts ? What.CUT : What.FAULT, "-", what, disruption, began));
+        return () -> add(new ControllerAction(System.nanoTime(), What.OVER, "-", what, null, began));
     }
 
     @Override

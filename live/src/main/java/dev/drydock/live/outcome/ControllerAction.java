@@ -10,7 +10,8 @@ import dev.drydock.record.Disruption;
  * @param text a few words, such as {@code partition n1 n2 | n3 n4 n5}; for {@link What#OVER} the same as at its
  *     beginning
  * @param disruption of {@link What#CUT} and {@link What#FAULT}; otherwise null
- * @param instant shared by the actions that the scenario plans for the same time; 0 for others
+ * @param instant shared by the actions that the scenario plans for the same time; 0 for others. For {@link What#OVER}
+ *     the same as at its beginning
  */
 public record ControllerAction(
         long nanos, What what, String subject, String text, Disruption disruption, long instant) {

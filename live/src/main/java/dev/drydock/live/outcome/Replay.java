@@ -212,16 +212,16 @@ final class Replay {
         return operations.map(each -> ClientProgress.unlessCutShort(judge.verdict(each, endNanos), cutShort));
     }
 
-    /** Returns how the events so far leave the group, by its processes alone; empty if all members run. */
+    /** Returns how the events so far leave the group; empty if it is whole. */
     Optional<Ending> ending(long now) {
-        int[] members =
-                IntStream.range(0, nodes.size()).filter(layout::isMember).toArray();
-        int running = (int) Arrays.stream(members).filter(condition::isRunning).count();
+        List<Integer> members = IntStream.range(0, nodes.size())
+                .filter(layout::isMember)
+                .boxed()
+                .toList();
         boolean answers = operations
                 .filter(each -> GroupEnding.answers(each, lastDisturbance, now))
                 .isPresent();
-        GroupEnding group =
-                new GroupEnding(members.length, running, layout.majority(condition::isRunning), answers, recovering);
+        GroupEnding group = GroupEnding.of(condition, members, answers, recovering);
         return ownHalts.entrySet().stream()
                 .filter(halt -> layout.isMember(halt.getKey()))
                 .findFirst()
@@ -300,7 +300,8 @@ final class Replay {
             case HEALING -> beforeHealing = judgeProgress();
             case OVER ->
                 faults.stream()
-                        .filter(fault -> fault.began().text().equals(text))
+                        .filter(fault -> fault.began().text().equals(text)
+                                && fault.began().instant() == action.instant())
                         .findFirst()
                         .ifPresent(fault -> ends(now, fault));
             case ASKED, DONE, REFUSED, GIVEN_UP -> operated(now, action);

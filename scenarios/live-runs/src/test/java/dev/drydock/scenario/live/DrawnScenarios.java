@@ -24,6 +24,63 @@ final class DrawnScenarios {
         return "scenario: drawn " + seed + "\nduration: 7s\n" + new DrawnScenarios(seed).system() + "\n";
     }
 
+    /** Returns the keys of a group of 12 s whose trials never run in real time, so that nodes can come back, and be overloaded. */
+    static String ofGroup(long seed) {
+        return new DrawnScenarios(seed).busyGroup();
+    }
+
+    private String busyGroup() {
+        String protocol = one("raft", "raft", "multi-paxos", "epaxos", "fast-paxos");
+        String narrow =
+                protocol.equals("raft") ? one("", "raft: { maxEntriesPerAppend: 1, maxInflightAppends: 1 }") : "";
+        return String.join(
+                "\n",
+                "measure: " + map(one("warmup: 0s", "warmup: 1s", "warmup: 3s"), one("start: cold", "start: running")),
+                "nodes: "
+                        + map(
+                                "group: " + map("protocol: " + protocol, one("count: 3", "count: 5")),
+                                narrow,
+                                "disk: { sync: 1ms }"),
+                "network: " + map("latency: " + one("20ms", "15ms..35ms"), rarely("loss: 2%")),
+                "workload: "
+                        + map(
+                                "arrivals: "
+                                        + one(
+                                                "{ poisson: 10/s }",
+                                                "{ constant: 41/s }",
+                                                "{ spike: { rate: 10/s, peak: 90/s, at: 4s, for: 2s } }",
+                                                "{ closed: { clients: 4, think: 50ms } }"),
+                                one(
+                                        "timeout: 500ms, giveUp: 2s",
+                                        "timeout: 1s, giveUp: 1s",
+                                        "timeout: 5s, giveUp: 10s"),
+                                one("", "operations: { write: 100% }")),
+                Stream.of(stop("n1", "n2", "[n1, n2]"), stop("n3"), disturbance(), disturbance())
+                        .filter(any -> random.nextInt(5) < 2)
+                        .map(fault -> map(
+                                "at: " + one("500ms", "2s", "5s", "9s", "11.5s"),
+                                one("for: 1s", "for: 2s", "for: 6s", ""),
+                                fault))
+                        .collect(Collectors.joining(", ", "faults: [", "]")),
+                protocol.equals("raft") ? rarely("operator: [{ at: 7s, transfer: n3 }]") : "");
+    }
+
+    /** No node is stopped twice. A fault that finds nothing to do is a disturbance only in a simulation. */
+    private String stop(String... nodes) {
+        return one("crash: ?", "crash: ?", "pause: ?", "pause: ?", "crash: ?, wipe: true", "fullDisk: ?")
+                .replace("?", one(nodes));
+    }
+
+    private String disturbance() {
+        return one(
+                "isolate: " + one("n1", "[n1, n2]"),
+                "topology: " + one("bridge", "chain"),
+                "oneWay: { from: n1, to: n2 }",
+                "clock: n1, " + one("jump: 2s", "drift: 500ppm"),
+                "slowDisk: all, factor: " + one("2", "200"),
+                "network: " + one("{ loss: 100% }", "{ loss: 20% }", "{ slower: 4 }"));
+    }
+
     private String system() {
         int kind = random.nextInt(7);
         return "measure: "

@@ -20,11 +20,11 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** Nodes that keep running, and only note what faults try to do to them. */
-final class NotedNodes implements NodeMeans, FaultObserver {
+class NotedNodes implements NodeMeans, FaultObserver {
     private final GroupSpec group;
     private final Set<String> actions = new TreeSet<>();
 
-    private NotedNodes(GroupSpec group) {
+    NotedNodes(GroupSpec group) {
         this.group = group;
     }
 

@@ -41,17 +41,11 @@ final class ClusterEnding {
                 .filter(cluster.membership::includes)
                 .<SimNode<?, ?>>map(member -> cluster.nodes.get(member.number() - 1))
                 .toList();
-        int connected = members.stream()
-                .mapToInt(node -> (int) members.stream()
-                        .filter(other -> cluster.links.reaches(node.index(), other.index()))
-                        .count())
-                .max()
-                .orElse(0);
         boolean passing = (cluster.store.faults != null && cluster.store.faults.open() > 0)
                 || cluster.store.awaitsMachines.getAsBoolean()
                 || members.stream().anyMatch(SimNode::isStarting);
-        GroupEnding group =
-                new GroupEnding(members.size(), connected, hasQuorum(cluster), answers(cluster.store, shard), passing);
+        GroupEnding group = GroupEnding.of(
+                cluster.links, members.stream().map(SimNode::index).toList(), answers(cluster.store, shard), passing);
         Optional<SimNode<?, ?>> halted =
                 members.stream().filter(node -> node.ownHalt().isPresent()).findFirst();
         if (halted.isPresent()) {

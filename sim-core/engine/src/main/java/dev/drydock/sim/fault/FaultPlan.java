@@ -148,7 +148,8 @@ public final class FaultPlan {
                         lastNanos = world.now();
                         Optional<Fault> drawn = draw.next();
                         Optional<Runnable> undo = drawn.map(fault -> fault.begin(faults, random));
-                        long end = endAfter(Optional.of(many.lasting()), many.untilNanos(), undo.orElse(() -> {}));
+                        long end = endAfter(
+                                Optional.of(many.lasting()), many.untilNanos(), undo.orElse(ActiveFaults.NOTHING));
                         drawn.ifPresent(fault -> report(fault, end));
                         beginAt(due + many.every().sample(random));
                     }
@@ -201,8 +202,10 @@ public final class FaultPlan {
                     Math.min(latest, lasting.isPresent() ? now + lasting.get().sample(random) : latest);
             if (end < Long.MAX_VALUE) {
                 healing.after(Math.max(0, end - now), () -> {
-                    lastNanos = world.now();
-                    undo.run();
+                    if (!undo.equals(ActiveFaults.NOTHING)) {
+                        lastNanos = world.now();
+                        undo.run();
+                    }
                 });
             }
             return end;

@@ -3,6 +3,7 @@ package dev.drydock.record.course;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Ending;
 import dev.drydock.record.Ending.State;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -14,6 +15,18 @@ import java.util.Optional;
  * @param passing true if a fault or a restart is under way that would have ended later
  */
 public record GroupEnding(int members, int connected, boolean hasMajority, boolean answers, boolean passing) {
+    /** Returns the state of a group with these members, numbered from 0. */
+    public static GroupEnding of(Connectivity group, List<Integer> members, boolean answers, boolean passing) {
+        int connected = members.stream()
+                .mapToInt(node -> (int) members.stream()
+                        .filter(other -> group.reaches(node, other))
+                        .count())
+                .max()
+                .orElse(0);
+        return new GroupEnding(
+                members.size(), connected, members.stream().anyMatch(group::hasQuorum), answers, passing);
+    }
+
     /** Returns true if some operation was answered in the second half of the time since the last disturbance. */
     public static boolean answers(OperationStats operations, long lastDisturbance, long end) {
         return answers(operations.waiting().lastAnswer(), lastDisturbance, end);
