@@ -1,20 +1,13 @@
 package dev.drydock.scenario.load;
 
-import dev.drydock.orchestrator.deployment.DeploymentRun;
-import dev.drydock.orchestrator.deployment.DeploymentSpec;
 import dev.drydock.record.FigureOptions;
 import dev.drydock.record.Measure;
 import dev.drydock.record.PlaceMeasures;
 import dev.drydock.record.ShardMeasures;
 import dev.drydock.scenario.Expect;
 import dev.drydock.scenario.MeasuredPlaces;
-import dev.drydock.scenario.NodeGroup;
-import dev.drydock.scenario.Nodes;
-import dev.drydock.scenario.Preset;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
-import dev.drydock.scenario.SeriesInterval;
-import dev.drydock.scenario.Shards;
 import dev.drydock.scenario.TrialStart;
 import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.form.KeyLabels;
@@ -30,21 +23,7 @@ import dev.drydock.scenario.text.RememberingFiles;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.scenario.text.Setting;
 import dev.drydock.scenario.text.YamlPrinter;
-import dev.drydock.sim.Simulation;
-import dev.drydock.sim.cluster.GroupMistake;
-import dev.drydock.sim.cluster.GroupSpec;
-import dev.drydock.sim.cluster.ProtocolSpec;
-import dev.drydock.sim.cluster.ShardsSpec;
-import dev.drydock.sim.service.spec.ServiceMistake;
-import dev.drydock.sim.service.spec.ServiceSpec;
-import dev.drydock.sim.service.spec.ServicesSpec;
-import dev.drydock.sim.service.traffic.RequestDraws;
-import dev.drydock.sim.workload.KeySpec;
-import dev.drydock.sim.workload.WorkloadSpec;
-import dev.drydock.trial.TrialSpec;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -276,111 +255,8 @@ public final class ScenarioLoader {
         MeshSettings.fill(document.root());
         Optional<Scenario> scenario = form.read(document.root());
         References.check(document);
-        scenario.ifPresent(read -> checkAgainstProtocol(read, document));
-        scenario.flatMap(Scenario::nodes).ifPresent(nodes -> checkPreset(nodes, document));
-        scenario.ifPresent(read -> LeaderCheck.check(read, document));
-        scenario.ifPresent(read -> checkInterval(read, document));
-        if (scenario.isPresent() && !document.isWrong()) {
-            try {
-                TrialSpec trial = scenario.get().trial(protocols);
-                trial.deployment().ifPresent(ScenarioLoader::checkRunnable);
-                trial.cluster().ifPresent(cluster -> checkInitialLog(cluster.group(), document));
-                trial.services().ifPresent(services -> checkLoads(services, document));
-            } catch (GroupMistake e) {
-                document.at(e.key()).mistake(String.valueOf(e.getMessage()));
-            } catch (ServiceMistake e) {
-                note(e, document);
-            } catch (IllegalArgumentException e) {
-                document.root().mistake(String.valueOf(e.getMessage()));
-            }
-        }
+        scenario.ifPresent(read -> new ScenarioChecks(protocols).check(read, document));
         return scenario;
-    }
-
-    private static void note(ServiceMistake mistake, Document document) {
-        String sentence = String.valueOf(mistake.getMessage());
-        if (mistake.key().isEmpty()) {
-            document.at(mistake.section()).mistakeAtKey(mistake.name(), sentence);
-        } else {
-            document.at(mistake.section() + "." + mistake.name() + "." + mistake.key())
-                    .mistake(sentence);
-        }
-    }
-
-    /**
-     * Sets up the deployment as a trial does, because only its orchestrator knows what it cannot run.
-     *
-     * @throws IllegalArgumentException with a sentence for the user
-     */
-    private static void checkRunnable(DeploymentSpec deployment) {
-        new DeploymentRun(deployment, new Simulation(0), null);
-    }
-
-    private static void checkInitialLog(GroupSpec group, Document document) {
-        try {
-            group.initialLog().stream().distinct().forEach(group.protocol().provider()::journalHolding);
-        } catch (IllegalArgumentException e) {
-            document.at("nodes.group.initialLog").mistake(String.valueOf(e.getMessage()));
-        }
-    }
-
-    private static void checkLoads(ServicesSpec services, Document document) {
-        for (ServiceSpec service : services.services()) {
-            try {
-                service.traffic().ifPresent(traffic -> RequestDraws.arrivals(service, traffic));
-            } catch (IllegalArgumentException e) {
-                document.at("services." + service.name() + ".traffic.load").mistake(String.valueOf(e.getMessage()));
-            }
-        }
-    }
-
-    private void checkAgainstProtocol(Scenario scenario, Document document) {
-        Optional<NodeGroup> present = scenario.nodes().flatMap(Nodes::group);
-        if (present.isEmpty()) {
-            return;
-        }
-        NodeGroup group = present.get();
-        scenario.workload()
-                .flatMap(load -> load.whyNotFor(protocols.inScenarios().get(group.protocol())))
-                .ifPresent(why -> document.at("workload.kind").mistake(why));
-        try {
-            ProtocolSpec.of(protocols.inScenarios().get(group.protocol())).withLearners(group.learners());
-        } catch (IllegalArgumentException e) {
-            document.at("nodes.group.learners").mistake(String.valueOf(e.getMessage()));
-        }
-        ProtocolSpec.whyUnadministrable(protocols.inScenarios().get(group.protocol()))
-                .ifPresent(why -> {
-                    if (!scenario.operator().isEmpty()) {
-                        document.at("operator").mistake(why + ": remove operator");
-                    }
-                    if (!group.spares().isEmpty()) {
-                        document.at("nodes.group.spares").mistake(why + ": remove spares");
-                    }
-                });
-    }
-
-    private static void checkPreset(Nodes nodes, Document document) {
-        if (nodes.like().isEmpty()) {
-            return;
-        }
-        String needs = nodes.like().get().word() + " is modelled by a group of the protocol raft, but ";
-        if (nodes.group().isEmpty()) {
-            document.at("nodes.like").mistake(needs + "there is no group: add nodes.group, or remove the key");
-        } else if (!nodes.group().get().protocols().contains("raft")
-                || nodes.group().get().protocols().size() > 1) {
-            document.at("nodes.like")
-                    .mistake(needs + "the group uses "
-                            + String.join(", ", nodes.group().get().protocols())
-                            + ": set nodes.group.protocol to raft, or remove the key");
-        }
-    }
-
-    private static void checkInterval(Scenario scenario, Document document) {
-        try {
-            SeriesInterval.check(scenario.measure().intervalNanos(), scenario.durationNanos());
-        } catch (IllegalArgumentException e) {
-            document.at("measure.interval").mistake(String.valueOf(e.getMessage()));
-        }
     }
 
     private List<Variant> variants(
@@ -426,91 +302,7 @@ public final class ScenarioLoader {
      * over it when the text is read back. It also leaves out a default to which a swept key is an alternative.
      */
     public String print(Loaded loaded) {
-        Object tree = form.print(loaded.scenario());
-        Set<String> seen = new HashSet<>();
-        for (Variant variant : loaded.variants()) {
-            for (String key : variant.settings().keySet()) {
-                if (seen.add(key + "=" + variant.settings().get(key))
-                        && variant.settings().keySet().stream().noneMatch(above -> key.startsWith(above + "."))) {
-                    removeAlternative(
-                            tree,
-                            form.print(variant.scenario()),
-                            "",
-                            key,
-                            variant.settings().keySet());
-                }
-            }
-            if (Stream.of(loaded.scenario(), variant.scenario())
-                            .flatMap(each -> usualKeys(each).stream())
-                            .distinct()
-                            .count()
-                    > 1) {
-                under(tree, "workload").remove("keys");
-            }
-            if (!like(variant.scenario()).equals(like(loaded.scenario()))) {
-                if (variant.scenario().network().connections()
-                        != loaded.scenario().network().connections()) {
-                    under(tree, "network").remove("connections");
-                    if (!loaded.scenario().network().ordered()) {
-                        under(tree, "network").remove("ordered");
-                    }
-                }
-                Object other = form.print(variant.scenario());
-                for (Preset preset : Preset.values()) {
-                    preset.defaults().forEach((part, defaults) -> {
-                        Map<?, ?> own = under(under(tree, "nodes"), part);
-                        Map<?, ?> swept = under(under(other, "nodes"), part);
-                        own.keySet()
-                                .removeIf(key -> defaults.containsKey(key)
-                                        && !own.get(key).equals(swept.get(key)));
-                    });
-                }
-            }
-        }
-        return YamlPrinter.print(tree);
-    }
-
-    /**
-     * Removes the defaults that a swept key displaces, such as {@code topology} for {@code latency}. A block that has none of the keys that
-     * it has in the variant goes entirely, such as that of {@code poisson} for {@code closed}.
-     *
-     * @param above the path of the two trees, with its final dot
-     * @param set the paths that the variant sets
-     */
-    private static void removeAlternative(Object base, Object variant, String above, String key, Set<String> set) {
-        int dot = key.indexOf('.');
-        if (dot > 0 && base instanceof Map<?, ?> parent) {
-            String name = key.substring(0, dot);
-            Map<?, ?> own = under(base, name);
-            Map<?, ?> swept = under(variant, name);
-            String path = above + name + ".";
-            String rest = key.substring(dot + 1);
-            String next = rest.split("\\.", 2)[0];
-            if (!own.isEmpty() && swept.containsKey(next) && Collections.disjoint(own.keySet(), swept.keySet())) {
-                parent.remove(name);
-            } else {
-                if (swept.containsKey(next)) {
-                    own.keySet().removeIf(other -> !swept.containsKey(other) && !set.contains(path + other));
-                }
-                removeAlternative(own, swept, path, rest, set);
-            }
-        }
-    }
-
-    /** Returns the keys of the workload if they are the default for the scenario's shards. */
-    private static Optional<KeySpec> usualKeys(Scenario scenario) {
-        return scenario.workload()
-                .map(WorkloadSpec::keys)
-                .filter(ShardsSpec.usualKeys(
-                        Shards.of(scenario).map(Shards::count).orElse(1))::equals);
-    }
-
-    private static Optional<Preset> like(Scenario scenario) {
-        return scenario.nodes().flatMap(Nodes::like);
-    }
-
-    private static Map<?, ?> under(Object tree, String key) {
-        return ((Map<?, ?>) tree).get(key) instanceof Map<?, ?> map ? map : new LinkedHashMap<>();
+        return SweepPrinter.print(form, loaded);
     }
 
     /** Prints the scenario as YAML with every key, in a fixed order; the text reads back to an equal scenario. */
