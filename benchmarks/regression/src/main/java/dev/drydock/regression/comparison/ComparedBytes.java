@@ -57,9 +57,10 @@ final class ComparedBytes {
         after.add(round.stream().filter(turn -> !turn.warmup() && turn.side() + first == 1));
     }
 
-    /** Returns the bytes of both builds; empty unless both have some. */
+    /** Returns the bytes of both builds; empty unless both have some. Means would hide an unclear rise of the lowest turns. */
     Optional<Count> count() {
         return estimate()
+                .map(bytes -> !seemsStep(bytes) && isUnclear() ? lowest() : bytes)
                 .map(bytes -> new Count(
                         bytes.before(),
                         bytes.after(),

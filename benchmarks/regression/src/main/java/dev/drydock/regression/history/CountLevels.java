@@ -123,7 +123,7 @@ final class CountLevels implements Levels {
         boolean mayBeLuck = next.few
                 && CountSteps.isStep(previous.point.value(), next.point.value(), next.tolerance)
                 && !(agree(scale, at - ComparedForks.FEWEST) && agree(scale, at));
-        return (mayRise || mayBeLuck) && !previous.isLike(next);
+        return (mayRise && next.baseline == at - 1) || ((mayRise || mayBeLuck) && !previous.isLike(next));
     }
 
     /** Returns true if enough results from this index on have the same count to make up for their few forks. */
