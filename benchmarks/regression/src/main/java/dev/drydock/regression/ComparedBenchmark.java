@@ -97,21 +97,19 @@ public record ComparedBenchmark(
      * One count in both builds.
      *
      * @param mean true if it is the mean of turns or forks that differ, and therefore not exact
-     * @param overhead true if bytes differ only because JMH's own are divided among more or fewer operations
      * @param scatter the share by which forks differ in bytes that are no means; 0 if they agree
      * @param chance true if bytes differ, but their forks do not confirm it
      * @param forks the bytes of single forks of the newer build; empty if they agree
-     * @param ofJmh the most bytes of the newer build that may be JMH's own; 0 if they are negligible or unknown
+     * @param withJmh true if these are {@link OldBytes}
      */
     public record Count(
             double before,
             double after,
             boolean mean,
-            boolean overhead,
             double scatter,
             boolean chance,
             List<Double> forks,
-            double ofJmh) {
+            boolean withJmh) {
         /** Copies the forks. */
         public Count {
             forks = List.copyOf(forks);
@@ -119,7 +117,7 @@ public record ComparedBenchmark(
 
         /** Creates a count whose difference is the benchmark's. */
         public Count(double before, double after, boolean mean) {
-            this(before, after, mean, false, 0, false, List.of(), 0);
+            this(before, after, mean, 0, false, List.of(), false);
         }
 
         /** Creates an exact count. */

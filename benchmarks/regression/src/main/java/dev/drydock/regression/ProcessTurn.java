@@ -1,6 +1,5 @@
 package dev.drydock.regression;
 
-import dev.drydock.turns.Measured;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
@@ -63,11 +62,6 @@ public record ProcessTurn(
     /** Returns the time of all its operations. */
     public double seconds() {
         return wallNanos * (double) operations / 1e9;
-    }
-
-    /** Returns the most bytes of an operation that may be JMH's. */
-    public double bytesOfJmh() {
-        return Measured.JMH_BYTES * threads / (double) operations;
     }
 
     /** Creates a turn of a benchmark that has one thread, only its score, and no fixtures for each invocation. */

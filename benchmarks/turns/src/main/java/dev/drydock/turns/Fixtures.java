@@ -10,14 +10,13 @@ import java.util.concurrent.atomic.LongAdder;
 public final class Fixtures {
     private static final ThreadLocal<Fixtures> OF_THREAD = ThreadLocal.withInitial(Fixtures::new);
 
-    /** On older versions of Java, reading the allocated bytes allocates some. */
-    private static final long READING_BYTES = readingBytes();
-
     /** Idle threads allocate less than this while a fixture runs. */
     private static final double IDLE_BYTES = 10_000;
 
     static final LongAdder CPU_NANOS = new LongAdder();
     static final LongAdder QUEUED_NANOS = new LongAdder();
+
+    /** What other threads allocate for fixtures. */
     static final DoubleAdder BYTES = new DoubleAdder();
 
     /** True if fixtures run for each invocation. Reading their processor time would take longer than many of them. */
@@ -31,7 +30,6 @@ public final class Fixtures {
 
     private long cpuNanos;
     private long queuedNanos;
-    private long bytes;
 
     private Fixtures() {}
 
@@ -46,9 +44,7 @@ public final class Fixtures {
 
     /** Called before a fixture of a trial or an iteration. */
     public static void before() {
-        long bytes = allocated();
         Fixtures own = OF_THREAD.get();
-        own.bytes = bytes;
         own.cpuNanos = ThreadCosts.THREADS.getCurrentThreadCpuTime();
         own.queuedNanos = ProcessorQueue.ofThisThread();
         own.helpers.start();
@@ -66,7 +62,6 @@ public final class Fixtures {
         }
         QUEUED_NANOS.add(ProcessorQueue.ofThisThread() - own.queuedNanos);
         CPU_NANOS.add(ThreadCosts.THREADS.getCurrentThreadCpuTime() - own.cpuNanos);
-        own.addBytes();
     }
 
     /** Called before a fixture of an invocation. */
@@ -74,34 +69,11 @@ public final class Fixtures {
         if (!perInvocation) {
             perInvocation = true;
         }
-        beforeSamples();
+        LoopBytes.pause();
     }
 
-    /** Called before JMH stores or evaluates sampled times, whose bytes are not the benchmark's either. */
-    public static void beforeSamples() {
-        OF_THREAD.get().bytes = allocated();
-    }
-
-    /** Called after a fixture of an invocation, and after the work on sampled times. */
+    /** Called after a fixture of an invocation. */
     public static void afterInvocation() {
-        OF_THREAD.get().addBytes();
-    }
-
-    private void addBytes() {
-        long more = allocated() - bytes + READING_BYTES;
-        if (more > 0) {
-            BYTES.add((double) more);
-        }
-    }
-
-    private static long allocated() {
-        return ThreadCosts.THREADS.getThreadAllocatedBytes(
-                Thread.currentThread().getId());
-    }
-
-    private static long readingBytes() {
-        allocated();
-        long first = allocated();
-        return allocated() - first;
+        LoopBytes.resume();
     }
 }

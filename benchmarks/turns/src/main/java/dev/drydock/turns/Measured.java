@@ -5,9 +5,6 @@ import java.util.Map;
 
 /** Measurements of a process in one turn. */
 public final class Measured {
-    /** The most that JMH itself allocates in each thread of a turn, however many operations it has. */
-    public static final double JMH_BYTES = 600;
-
     final boolean warmup;
     final long operations;
     final double cpuNanos;

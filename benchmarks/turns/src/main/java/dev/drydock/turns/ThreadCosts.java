@@ -28,7 +28,7 @@ final class ThreadCosts {
 
     long cpuNanos;
 
-    /** NaN if threads have ended, and this Java does not count their bytes. */
+    /** Without the workers, which have {@link LoopBytes}. NaN if threads have ended, and this Java does not count their bytes. */
     double bytes;
 
     /**
@@ -59,14 +59,17 @@ final class ThreadCosts {
         Reading after = read();
         cpuNanos = 0;
         bytes = 0;
+        long ofWorkers = 0;
         for (Map.Entry<Long, long[]> thread : after.byThread.entrySet()) {
             long[] from = before.byThread.getOrDefault(thread.getKey(), new long[2]);
             cpuNanos += thread.getValue()[0] - from[0];
             bytes += (double) (thread.getValue()[1] - from[1]);
+            ofWorkers += LoopBytes.WORKERS.contains(thread.getKey()) ? thread.getValue()[1] - from[1] : 0;
         }
         if (after.byThread.size() < before.byThread.size() + after.started - before.started) {
             bytes = Math.max(bytes, after.allBytes - before.allBytes);
         }
+        bytes -= (double) ofWorkers;
     }
 
     private Reading read() {

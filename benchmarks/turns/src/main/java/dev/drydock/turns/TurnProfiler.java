@@ -10,6 +10,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.profile.InternalProfiler;
 import org.openjdk.jmh.results.IterationResult;
+import org.openjdk.jmh.results.IterationResultMetaData;
 import org.openjdk.jmh.results.ScalarResult;
 import org.openjdk.jmh.runner.IterationType;
 import org.openjdk.jmh.runner.options.TimeValue;
@@ -61,6 +62,7 @@ public final class TurnProfiler implements InternalProfiler {
         }
         OwnIterations.beginTurn(iterationNanos, left <= 1);
         Fixtures.reset(benchmark.getThreads());
+        LoopBytes.TOTAL.reset();
         faultsBefore = PageFaults.count();
         queue.start();
         costs.start();
@@ -95,7 +97,7 @@ public final class TurnProfiler implements InternalProfiler {
                 (double) (costs.cpuNanos - Fixtures.CPU_NANOS.sum()) / operations,
                 PartTimes.nanos(benchmark, result.getPrimaryResult().getScore()),
                 Math.max(0, queue.nanos - (double) Fixtures.QUEUED_NANOS.sum()) / operations,
-                bytes(benchmark) / operations,
+                bytes(result.getMetadata()),
                 OwnCounts.of(benchmark, result));
         turn.pageFaults = faults;
         turn.threads = benchmark.getThreads();
@@ -112,12 +114,10 @@ public final class TurnProfiler implements InternalProfiler {
         return Collections.emptyList();
     }
 
-    /**
-     * Bytes allocated in the turn; 0 if the amount can be JMH's own, so that it is not attributed to a few slow
-     * operations.
-     */
-    private double bytes(BenchmarkParams benchmark) {
-        double bytes = costs.bytes - Fixtures.BYTES.sum();
-        return bytes <= Measured.JMH_BYTES * benchmark.getThreads() ? 0 : bytes;
+    /** Bytes of an operation. Other threads also work for the operations with which workers wait for each other. */
+    private double bytes(IterationResultMetaData done) {
+        double ofOthers = Math.max(0, costs.bytes - Fixtures.BYTES.sum()) / (double) done.getAllOps();
+        long measured = done.getMeasuredOps();
+        return measured == 0 ? Double.NaN : (double) LoopBytes.TOTAL.sum() / (double) measured + ofOthers;
     }
 }

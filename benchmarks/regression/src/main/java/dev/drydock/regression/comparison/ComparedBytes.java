@@ -3,6 +3,7 @@ package dev.drydock.regression.comparison;
 import dev.drydock.regression.AllocatedBytes;
 import dev.drydock.regression.ComparedBenchmark.Count;
 import dev.drydock.regression.ComparedForks;
+import dev.drydock.regression.OldBytes;
 import dev.drydock.regression.ProcessTurn;
 import dev.drydock.regression.decision.DecisionRule;
 import java.util.Collections;
@@ -16,18 +17,17 @@ import java.util.stream.Stream;
  * {@link ComparedForks} must confirm any change.
  */
 final class ComparedBytes {
-    /** Earlier releases saved only the lowest turn. Results have no version, so only their date shows that. */
-    private static final String MEANS_SINCE = "2026-12-29";
-
     private final ForkBytes before;
     private final ForkBytes after;
     private final TotalBytes totals = new TotalBytes();
     private boolean saved;
+    private boolean savedWithJmh;
     private boolean savedLowest;
     private boolean savedMean;
     private double savedScatter;
     private List<Double> savedForks = List.of();
     private List<Double> oldForks = List.of();
+    private List<ProcessTurn> lastRound = List.of();
 
     /** @param margin the relative difference that may be chance */
     ComparedBytes(double margin) {
@@ -37,9 +37,10 @@ final class ComparedBytes {
 
     /** Takes the new build of a result that was saved at this time as the old build. */
     void addSaved(Count bytes, String at) {
-        before.add(bytes.after(), bytes.ofJmh());
+        before.add(bytes.after());
         saved = true;
-        savedLowest = !at.isEmpty() && at.compareTo(MEANS_SINCE) < 0;
+        savedWithJmh = bytes.withJmh();
+        savedLowest = savedWithJmh && OldBytes.lacksBursts(at);
         savedMean = bytes.mean();
         savedScatter = bytes.scatter();
         savedForks = bytes.forks();
@@ -48,10 +49,11 @@ final class ComparedBytes {
 
     /** @param first the side that is side 0 of the round */
     void add(List<ProcessTurn> round, int first) {
+        lastRound = round;
         if (first == 0) {
             totals.add(round);
         } else if (saved && !savedLowest) {
-            totals.add(before.low(), before.ofJmh(), round);
+            totals.add(before.low(), round);
         }
         before.add(round.stream().filter(turn -> !turn.warmup() && turn.side() + first == 0));
         after.add(round.stream().filter(turn -> !turn.warmup() && turn.side() + first == 1));
@@ -65,15 +67,14 @@ final class ComparedBytes {
                         bytes.before(),
                         bytes.after(),
                         bytes.mean(),
-                        isOverhead(bytes),
-                        bytes.scatter(),
-                        seemsStep(bytes) && !isOverhead(bytes) && changed().isEmpty(),
+                        bytes.mean() ? 0 : scatter(),
+                        seemsStep(bytes) && changed().isEmpty(),
                         toSave(bytes),
-                        after.isApart(after.ofJmh(), bytes.after()) ? after.ofJmh() : 0));
+                        false));
     }
 
     private Optional<Count> estimate() {
-        return before.isEmpty() || after.isEmpty() ? Optional.empty() : means().or(() -> Optional.of(marked(lowest())));
+        return before.isEmpty() || after.isEmpty() ? Optional.empty() : means().or(() -> Optional.of(lowest()));
     }
 
     /** Returns the bytes if they differ by more than chance. */
@@ -99,8 +100,10 @@ final class ComparedBytes {
         return bytes.mean() ? totals.each().after() : after.each();
     }
 
-    private boolean isOverhead(Count bytes) {
-        return bytes.mean() ? seemsStep(bytes) && !hasChanged(bytes) : bytes.overhead();
+    /** Returns true if the saved bytes differ only by how they were measured. */
+    private boolean isDueToJmh(Count bytes) {
+        double own = OldBytes.nearest(bytes.before(), bytes.after(), bytes.mean(), lastRound);
+        return savedWithJmh && seemsStep(bytes) && !seemsStep(new Count(own, bytes.after(), bytes.mean()));
     }
 
     /** Returns true if a history would take a difference for a step, unless it is marked. */
@@ -148,7 +151,8 @@ final class ComparedBytes {
     /** Until the forks have settled, a single unusual one closes the gap between the builds. */
     private boolean mostForksRose() {
         Count lowest = lowest();
-        return after.isApart(lowest.after() - lowest.before() - moreOfJmh(after, before), lowest.before())
+        return after.isApart(lowest.after() - lowest.before(), lowest.before())
+                && !isDueToJmh(lowest)
                 && new ComparedForks(saved ? oldForks : before.each(), after.each()).show(lowest);
     }
 
@@ -161,22 +165,6 @@ final class ComparedBytes {
     /** Of two middle forks the lower is warm, but saved bytes may confirm the higher. */
     private Count lowest() {
         return new Count(before.withoutLuck(before.low()), after.withoutLuck(saved ? before.low() : after.low()));
-    }
-
-    /** Marks what JMH's own bytes or the scatter of forks explain, which a history could not tell from a step. */
-    private Count marked(Count lowest) {
-        double gap = Math.abs(lowest.after() - lowest.before());
-        double less = Math.min(lowest.after(), lowest.before());
-        double ofJmh = lowest.after() > lowest.before() ? moreOfJmh(after, before) : moreOfJmh(before, after);
-        return new Count(
-                lowest.before(),
-                lowest.after(),
-                false,
-                after.isApart(gap, less) && !after.isApart(gap - ofJmh, less),
-                scatter(),
-                false,
-                List.of(),
-                0);
     }
 
     /** The few forks of one build may agree by chance, so a saved scatter fades only gradually. */
@@ -199,20 +187,13 @@ final class ComparedBytes {
     /** Returns true if the usual bytes of one build are clearly above those of the other. */
     private boolean isAbove(ForkBytes build, ForkBytes other) {
         double high = other.usual().high();
-        return other.isApart(build.low() - high - moreOfJmh(build, other), high);
-    }
-
-    /**
-     * Returns the bytes by which a build may be higher because it is slower, and so divides JMH's own among fewer operations. Saved
-     * results may lack that number, so they may differ by all that JMH adds to the new build. A build that reports 0 may have
-     * as many as JMH's bound.
-     */
-    private double moreOfJmh(ForkBytes build, ForkBytes other) {
-        double more = other.low() == 0 ? Math.max(build.ofJmh(), other.ofJmh()) : build.ofJmh() - other.ofJmh();
-        return Math.max(saved ? after.ofJmh() : 0, more);
+        return other.isApart(build.low() - high, high);
     }
 
     private boolean hasChanged(Count count) {
+        if (isDueToJmh(count)) {
+            return false;
+        }
         if (count.mean() && needsSavedMean()) {
             return totals.differ();
         }

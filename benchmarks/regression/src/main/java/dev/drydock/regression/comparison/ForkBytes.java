@@ -3,7 +3,6 @@ package dev.drydock.regression.comparison;
 import dev.drydock.regression.AllocatedBytes;
 import dev.drydock.regression.ProcessTurn;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -20,20 +19,13 @@ final class ForkBytes {
     /** Forks that agree may still become the majority if they are one in this many: there are usual, lucky and cold ones. */
     private static final int KINDS = 3;
 
-    /** Of turns that report 0 bytes, the one with the most operations can hide the fewest. */
-    private static final Comparator<ProcessTurn> BY_BYTES =
-            Comparator.comparingDouble(ProcessTurn::bytes).thenComparingDouble(ProcessTurn::bytesOfJmh);
-
     private final double margin;
-    private final List<Fork> forks = new ArrayList<>();
+    private final List<Double> forks = new ArrayList<>();
 
     /** The ranks of the lowest and the highest fork in the largest group that agrees. */
     private int first;
 
     private int last;
-
-    /** @param ofJmh the part of the bytes that may be JMH's own */
-    private record Fork(double bytes, double ofJmh) {}
 
     /** @param margin the relative difference in bytes that may be chance */
     ForkBytes(double margin) {
@@ -42,14 +34,12 @@ final class ForkBytes {
 
     /** Adds a fork's measured turns, unless they have no bytes. */
     void add(Stream<ProcessTurn> turns) {
-        turns.filter(turn -> turn.bytes() >= 0)
-                .min(BY_BYTES)
-                .ifPresent(lowest -> add(lowest.bytes(), lowest.bytesOfJmh()));
+        turns.mapToDouble(ProcessTurn::bytes).filter(bytes -> bytes >= 0).min().ifPresent(this::add);
     }
 
-    void add(double bytes, double ofJmh) {
-        forks.add(new Fork(bytes, ofJmh));
-        forks.sort(Comparator.comparingDouble(Fork::bytes).thenComparingDouble(Fork::ofJmh));
+    void add(double bytes) {
+        forks.add(bytes);
+        forks.sort(null);
         first = 0;
         last = 0;
         for (int low = 0; low + last - first + 1 < forks.size(); low++) {
@@ -60,10 +50,8 @@ final class ForkBytes {
         }
     }
 
-    /** A slower fork divides JMH's own bytes among fewer operations. */
     private boolean agree(int low, int high) {
-        double ofJmh = Math.max(0, forks.get(high).ofJmh() - forks.get(low).ofJmh());
-        return !isApart(bytes(high) - bytes(low) - ofJmh, bytes(low));
+        return !isApart(bytes(high) - bytes(low), bytes(low));
     }
 
     private int agreeing() {
@@ -89,7 +77,7 @@ final class ForkBytes {
 
     /** Returns the bytes of each fork. */
     List<Double> each() {
-        return forks.stream().map(Fork::bytes).toList();
+        return List.copyOf(forks);
     }
 
     boolean isEmpty() {
@@ -98,16 +86,7 @@ final class ForkBytes {
 
     /** Returns the lowest bytes, except those of forks that are known to be lucky. */
     double low() {
-        return lowest().bytes();
-    }
-
-    /** Returns the part of those bytes that may be JMH's own. */
-    double ofJmh() {
-        return lowest().ofJmh();
-    }
-
-    private Fork lowest() {
-        return forks.get(isSettled() ? first : 0);
+        return bytes(isSettled() ? first : 0);
     }
 
     /**
@@ -123,7 +102,7 @@ final class ForkBytes {
 
     /** Returns the range of the forks, without those that are known to be unusual. */
     ValueRange usual() {
-        return new ValueRange(low(), isSettled() || middleAgrees(0) ? middle().high() : bytes(forks.size() - 1));
+        return new ValueRange(low(), isSettled() || !varies() ? middle().high() : bytes(forks.size() - 1));
     }
 
     /** Returns the range without unusual forks, and at least without the lowest and the highest fifth. */
@@ -135,15 +114,10 @@ final class ForkBytes {
                 : new ValueRange(bytes(fifth), bytes(top));
     }
 
-    /** Returns true if the middle forks differ by no more than chance and these bytes. */
-    private boolean middleAgrees(double allowance) {
-        ValueRange middle = middle();
-        return !isApart(middle.high() - middle.low() - allowance, middle.low());
-    }
-
-    /** Returns true if the middle forks differ by more than JMH's own bytes. */
+    /** Returns true if the middle forks differ by more than chance. */
     boolean varies() {
-        return !middleAgrees(ofJmh());
+        ValueRange middle = middle();
+        return isApart(middle.high() - middle.low(), middle.low());
     }
 
     /** Returns the share by which the middle forks differ; 0 if half of all have the same bytes, and the others are unusual. */
@@ -160,6 +134,6 @@ final class ForkBytes {
     }
 
     private double bytes(int rank) {
-        return forks.get(rank).bytes();
+        return forks.get(rank);
     }
 }

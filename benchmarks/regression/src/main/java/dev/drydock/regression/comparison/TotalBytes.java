@@ -21,45 +21,31 @@ final class TotalBytes {
     private final List<Pair> pairs = new ArrayList<>();
     private boolean saved;
 
-    /** @param noise bytes of an operation that may be JMH's */
-    private record Pair(double before, double after, double noise) {}
+    private record Pair(double before, double after) {}
 
     /** Adds a round of both builds. */
     void add(List<ProcessTurn> round) {
-        add(new Pair(
-                mean(round, 0, ProcessTurn::bytes),
-                mean(round, 1, ProcessTurn::bytes),
-                apart(round, ProcessTurn::bytesOfJmh) + apart(round, TotalBytes::hidden)));
-    }
-
-    private static double apart(List<ProcessTurn> round, ToDoubleFunction<ProcessTurn> bytes) {
-        return Math.abs(mean(round, 1, bytes) - mean(round, 0, bytes));
-    }
-
-    /** A turn reports no bytes if all of them may be JMH's. */
-    private static double hidden(ProcessTurn turn) {
-        return turn.bytes() == 0 ? turn.bytesOfJmh() : 0;
+        add(new Pair(mean(round, 0), mean(round, 1)));
     }
 
     /** Adds a round of the new build alone, beside the saved bytes of the old one. */
-    void add(double before, double ofJmh, List<ProcessTurn> round) {
+    void add(double before, List<ProcessTurn> round) {
         saved = true;
-        double now = mean(round, 0, ProcessTurn::bytesOfJmh);
-        add(new Pair(before, mean(round, 0, ProcessTurn::bytes), Math.max(now, before == 0 ? ofJmh : ofJmh - now)));
+        add(new Pair(before, mean(round, 0)));
     }
 
     private void add(Pair pair) {
-        if (Double.isFinite(pair.before + pair.after + pair.noise)) {
+        if (Double.isFinite(pair.before + pair.after)) {
             pairs.add(pair);
         }
     }
 
-    private static double mean(List<ProcessTurn> round, int side, ToDoubleFunction<ProcessTurn> bytes) {
+    private static double mean(List<ProcessTurn> round, int side) {
         return ProcessTurn.mean(
                 round.stream()
                         .filter(turn -> !turn.warmup() && turn.side() == side)
                         .toList(),
-                bytes);
+                ProcessTurn::bytes);
     }
 
     /**
@@ -100,13 +86,9 @@ final class TotalBytes {
         return more - less >= Math.max(AllocatedBytes.LEAST, AllocatedBytes.MARGIN_OF_MEANS * less);
     }
 
-    /** Returns true if the estimates differ by more than the margin and JMH's own bytes, however uncertain they are. */
+    /** Returns true if the estimates differ by more than the margin, however uncertain they are. */
     boolean differ() {
-        if (pairs.isEmpty()) {
-            return false;
-        }
-        double before = usual(Pair::before);
-        return isAbove(usual(pair -> pair.after - pair.noise), before)
-                || isAbove(before, usual(pair -> pair.after + pair.noise));
+        return means().filter(means -> isAbove(means.after(), means.before()) || isAbove(means.before(), means.after()))
+                .isPresent();
     }
 }

@@ -34,7 +34,7 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * <pre>{@code
  * {"jdk": 25, "counts": [
- * {"benchmark":"org.example.MapStep.steps","params":{"size":"1000"},"counts":{"bytes":216},"meanBytes":216},
+ * {"benchmark":"org.example.MapStep.steps","params":{"size":"1000"},"counts":{"bytes":216},"meanBytes":216,"withoutJmh":true},
  * {"scenario":"leader-partition","counts":{"bytes":111385552,"events":169766}}
  * ]}
  * }</pre>
@@ -42,6 +42,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param jdk the major version of the Java that ran the benchmarks; others allocate differently
  */
 public record AcceptedCounts(int jdk, List<Counted> all) {
+    private static final String WITHOUT_JMH = "withoutJmh";
     private static final JsonMapper MAPPER = JsonMapper.builder().build();
 
     public AcceptedCounts {
@@ -94,7 +95,8 @@ public record AcceptedCounts(int jdk, List<Counted> all) {
                         varying,
                         line.has(Counts.MEAN_BYTES)
                                 ? OptionalDouble.of(line.get(Counts.MEAN_BYTES).asDouble())
-                                : OptionalDouble.empty()));
+                                : OptionalDouble.empty(),
+                        !scenario && !line.has(WITHOUT_JMH)));
     }
 
     /** Writes the file atomically. A link stays, and its target is replaced. A compressed file stays compressed. */
@@ -138,6 +140,9 @@ public record AcceptedCounts(int jdk, List<Counted> all) {
             line.put("varying", counted.counts().varying());
         }
         counted.counts().meanBytes().ifPresent(bytes -> line.put(Counts.MEAN_BYTES, shortest(bytes)));
+        if (!counted.isScenario() && !counted.counts().withJmh()) {
+            line.put(WITHOUT_JMH, true);
+        }
         return MAPPER.writeValueAsString(line);
     }
 

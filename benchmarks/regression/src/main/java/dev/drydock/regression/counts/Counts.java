@@ -1,17 +1,16 @@
 package dev.drydock.regression.counts;
 
 import dev.drydock.regression.AllocatedBytes;
+import dev.drydock.regression.OldBytes;
 import dev.drydock.regression.ProcessTurn;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 
 /**
@@ -21,8 +20,10 @@ import java.util.stream.DoubleStream;
  * @param varying names of counts that differ between operations or processes and are therefore ignored
  * @param meanBytes what an operation allocates on average, with its share of what is allocated now and then, such as a table
  *     that grows; approximate, and empty if it was not measured
+ * @param withJmh true if the bytes are {@link OldBytes}
  */
-public record Counts(SortedMap<String, Double> exact, SortedSet<String> varying, OptionalDouble meanBytes) {
+public record Counts(
+        SortedMap<String, Double> exact, SortedSet<String> varying, OptionalDouble meanBytes, boolean withJmh) {
     /** Name of {@link #meanBytes} among the counts that have changed. */
     public static final String MEAN_BYTES = "meanBytes";
 
@@ -31,18 +32,14 @@ public record Counts(SortedMap<String, Double> exact, SortedSet<String> varying,
 
     private static final double MIN_SHARE = 0.15;
 
-    /** JMH allocates about this share of its bound, depending on the mode. */
-    private static final double USUAL_OF_JMH = 0.75;
-
-    /** A smaller share of that bound shows that something else has allocated. */
-    private static final double LEAST_OF_JMH = 0.6;
-
-    /** The sizes of objects are multiples of this. */
-    private static final double ALIGNMENT = 8;
-
     public Counts {
         exact = Collections.unmodifiableSortedMap(new TreeMap<>(exact));
         varying = Collections.unmodifiableSortedSet(new TreeSet<>(varying));
+    }
+
+    /** Creates counts as they are measured today. */
+    public Counts(SortedMap<String, Double> exact, SortedSet<String> varying, OptionalDouble meanBytes) {
+        this(exact, varying, meanBytes, false);
     }
 
     /** Creates counts without a mean. */
@@ -55,9 +52,8 @@ public record Counts(SortedMap<String, Double> exact, SortedSet<String> varying,
      *
      * @param turns of a short process, for the exact counts
      * @param longTurns of a process with a long warm-up, for the mean; empty if there is none
-     * @param expected the accepted bytes, if they are being checked
      */
-    static Counts of(List<ProcessTurn> turns, List<ProcessTurn> longTurns, Optional<Double> expected) {
+    static Counts of(List<ProcessTurn> turns, List<ProcessTurn> longTurns) {
         Counts all = new Counts(new TreeMap<>(), new TreeSet<>());
         List<ProcessTurn> measured =
                 turns.stream().filter(turn -> !turn.warmup()).toList();
@@ -65,67 +61,35 @@ public record Counts(SortedMap<String, Double> exact, SortedSet<String> varying,
             all = all.and(new Counts(new TreeMap<>(turn.counts()), new TreeSet<>()), 0);
         }
         SortedMap<String, Double> exact = new TreeMap<>(all.exact);
-        Optional<ProcessTurn> lowest = lowest(measured);
-        double ofJmh = lowest.map(turn -> ofJmh(turn, longTurns, expected) * (double) turn.operations())
-                .orElse(0.0);
-        ToDoubleFunction<ProcessTurn> own = turn -> Math.max(0, turn.bytes() - ofJmh / (double) turn.operations());
-        lowest.map(turn -> turn.bytes() > 0 ? own.applyAsDouble(turn) : hidden(turn, longTurns, own, expected))
+        measured.stream()
+                .mapToDouble(ProcessTurn::bytes)
+                .filter(bytes -> bytes >= 0)
+                .min()
                 .ifPresent(bytes -> exact.put(AllocatedBytes.NAME, (double) Math.round(bytes)));
-        return new Counts(exact, all.varying, mean(longTurns, own));
+        return new Counts(exact, all.varying, mean(longTurns));
     }
 
-    private static Optional<ProcessTurn> lowest(List<ProcessTurn> turns) {
-        return turns.stream().filter(turn -> turn.bytes() >= 0).min(Comparator.comparingDouble(ProcessTurn::bytes));
-    }
-
-    /**
-     * Returns JMH's share of the bytes of an operation, which depends on the speed of the machine. JMH allocates the same in
-     * a turn of any length, so a longer turn reveals how much. If bursts hide that, it may be anything up to its bound.
-     */
-    private static double ofJmh(ProcessTurn turn, List<ProcessTurn> longTurns, Optional<Double> expected) {
-        if (turn.bytes() == 0) {
-            return USUAL_OF_JMH * turn.bytesOfJmh();
+    /** Returns these counts with the {@link OldBytes} of a file in place of the bytes for which those may stand. */
+    Counts asIn(Counts old, List<ProcessTurn> turns) {
+        SortedMap<String, Double> same = new TreeMap<>(exact);
+        Double saved = old.exact.get(AllocatedBytes.NAME);
+        if (saved != null && OldBytes.nearest(saved, steady(), false, turns) == steady()) {
+            same.replace(AllocatedBytes.NAME, saved);
         }
-        double operations = (double) turn.operations();
-        double most = Math.min(turn.bytes(), turn.bytesOfJmh());
-        double assumed = expected.map(bytes -> turn.bytes() - bytes).orElse(USUAL_OF_JMH * turn.bytesOfJmh());
-        return longer(turn, longTurns)
-                .map(longer -> (turn.bytes() - longer.bytes()) / (1 - operations / (double) longer.operations()))
-                .map(share -> Math.clamp(share < LEAST_OF_JMH * most ? assumed : share, 0, most))
-                .orElse(0.0);
-    }
-
-    /**
-     * Returns the bytes of a turn that reports none, because all may be JMH's. A faster machine would see them, and so does a longer
-     * turn, unless it shows bursts instead.
-     */
-    private static double hidden(
-            ProcessTurn turn,
-            List<ProcessTurn> longTurns,
-            ToDoubleFunction<ProcessTurn> own,
-            Optional<Double> expected) {
-        ProcessTurn longer = longer(turn, longTurns).orElse(turn);
-        double most = Math.min(turn.bytesOfJmh(), Math.max(longer.bytes(), longer.bytesOfJmh()));
-        double seen = ALIGNMENT * Math.rint(own.applyAsDouble(longer) / ALIGNMENT);
-        return expected.filter(bytes -> bytes <= most)
-                .orElse(seen <= (1 - LEAST_OF_JMH) * turn.bytesOfJmh() ? seen : 0);
-    }
-
-    private static Optional<ProcessTurn> longer(ProcessTurn turn, List<ProcessTurn> longTurns) {
-        return lowest(longTurns.stream()
-                .filter(other -> other.warmup() && other.operations() > turn.operations())
-                .toList());
+        double mean = meanBytes.orElse(0);
+        boolean sameMean = OldBytes.nearest(old.meanBytes.orElse(0), mean, true, turns) == mean;
+        return new Counts(same, varying, sameMean ? old.meanBytes : meanBytes);
     }
 
     /** The turns of the warm-up are long, so they show rare costs. The highest is left out, with what happens only once. */
-    private static OptionalDouble mean(List<ProcessTurn> turns, ToDoubleFunction<ProcessTurn> bytes) {
+    private static OptionalDouble mean(List<ProcessTurn> turns) {
         List<ProcessTurn> used = turns.stream()
                 .filter(ProcessTurn::warmup)
                 .skip(1)
                 .sorted(Comparator.comparingDouble(ProcessTurn::bytes).reversed())
                 .skip(1)
                 .toList();
-        double mean = ProcessTurn.mean(used, bytes);
+        double mean = ProcessTurn.mean(used, ProcessTurn::bytes);
         return Double.isFinite(mean) ? OptionalDouble.of(Math.rint(mean)) : OptionalDouble.empty();
     }
 

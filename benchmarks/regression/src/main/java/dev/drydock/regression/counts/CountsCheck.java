@@ -12,6 +12,7 @@ import dev.drydock.regression.counts.CountFinding.Same;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 
 /** Measures benchmarks in short processes, and compares their counts with the accepted ones. */
@@ -53,15 +54,18 @@ public final class CountsCheck {
      */
     public CountFinding check(Benchmark benchmark, Fork shortFork, Fork longFork) {
         Optional<Counts> before = accepted.of(benchmark);
-        Optional<Double> expected =
-                before.filter(any -> !accepting).map(counts -> counts.exact().get(AllocatedBytes.NAME));
+        Optional<Counts> withJmh = before.filter(counts -> counts.withJmh() && !accepting);
+        BiFunction<List<ProcessTurn>, List<ProcessTurn>, Counts> count = (turns, longTurns) -> {
+            Counts counts = Counts.of(turns, longTurns);
+            return withJmh.map(old -> counts.asIn(old, turns)).orElse(counts);
+        };
         try {
             List<ProcessTurn> turns = shortFork.run(benchmark);
             List<ProcessTurn> longTurns = longFork.run(benchmark);
-            Counts now = Counts.of(turns, longTurns, expected);
+            Counts now = count.apply(turns, longTurns);
             // The last processes only show which counts are exact, so they need no mean of their own.
-            IntFunction<Counts> measure = number -> Counts.of(
-                    shortFork.run(benchmark), number < PROCESSES ? longFork.run(benchmark) : longTurns, expected);
+            IntFunction<Counts> measure = number ->
+                    count.apply(shortFork.run(benchmark), number < PROCESSES ? longFork.run(benchmark) : longTurns);
             if (before.isPresent()) {
                 return compared(measure, benchmark, completed(before.get(), now), now);
             }
@@ -80,10 +84,11 @@ public final class CountsCheck {
         return all;
     }
 
-    /** Files of version 0.3.0 have no mean. */
+    /** Accepting brings the counts of an earlier release up to date. Files of version 0.3.0 have no mean. */
     private Counts completed(Counts before, Counts now) {
-        return accepting && before.meanBytes().isEmpty()
-                ? new Counts(before.exact(), before.varying(), now.meanBytes())
+        return accepting
+                ? new Counts(
+                        before.exact(), before.varying(), (before.meanBytes().isEmpty() ? now : before).meanBytes())
                 : before;
     }
 

@@ -56,25 +56,20 @@ final class CountLevels implements Levels {
 
         /** Returns true if its own comparison has found a change. */
         boolean hasChanged() {
-            return !count.overhead() && !count.chance() && CountSteps.isStep(count.before(), count.after(), tolerance);
+            return !count.chance() && CountSteps.isStep(count.before(), count.after(), tolerance);
         }
 
-        /** Returns true unless the forks of both show a difference beyond JMH's own bytes. */
+        /** Returns true unless the forks of both show a difference. */
         boolean isLike(Level later) {
-            double more = later.count.ofJmh() - count.ofJmh();
-            double ofJmh = Math.clamp(later.measured() - measured(), Math.min(0, more), Math.max(0, more));
-            Count change = new Count(measured(), later.measured() - ofJmh, count.mean() || later.count.mean());
-            List<Double> forks = ComparedForks.of(later.count).stream()
-                    .map(fork -> fork - ofJmh)
-                    .toList();
+            Count change = new Count(measured(), later.measured(), count.mean() || later.count.mean());
             return jdk == later.jdk
                     && (isVague() || later.isVague())
                     && !(CountSteps.isStep(change.before(), change.after(), Math.min(tolerance, later.tolerance))
-                            && new ComparedForks(ComparedForks.of(count), forks).show(change));
+                            && new ComparedForks(ComparedForks.of(count), ComparedForks.of(later.count)).show(change));
         }
 
         private boolean isVague() {
-            return count.chance() || count.ofJmh() > 0 || !count.forks().isEmpty();
+            return count.chance() || !count.forks().isEmpty();
         }
     }
 
@@ -194,7 +189,7 @@ final class CountLevels implements Levels {
                     .filter(any -> count.mean())
                     .map(fork -> fork - count.after() + count.before())
                     .toList();
-            Count own = new Count(count.before(), count.before(), count.mean(), false, 0, false, forks, count.ofJmh());
+            Count own = new Count(count.before(), count.before(), count.mean(), 0, false, forks, count.withJmh());
             add(new Level(result.oldBuild, first, own, tolerance, result.jdk, 0, 0, result.few));
         }
         Level old = levels.get(result.oldBuild);
@@ -210,7 +205,7 @@ final class CountLevels implements Levels {
         if (CountSteps.isStep(0, Math.min(Math.min(drawn, before), Math.abs(drawn - before)), tolerance)) {
             value = drawn * count.after() / before;
         }
-        if (count.overhead() || count.chance()) {
+        if (count.chance()) {
             // The count may be anywhere between those of the two builds, so the curve moves no further than it must.
             value = Math.clamp(scale.getLast().point.value(), Math.min(drawn, value), Math.max(drawn, value));
         }

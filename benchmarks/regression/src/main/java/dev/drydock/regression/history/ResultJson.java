@@ -137,9 +137,6 @@ public final class ResultJson {
             @Json(value = "True if bytes vary between turns or forks, so that these are means.", omitEmpty = true)
             Boolean mean,
 
-            @Json(value = "True if JMH's own bytes explain the difference.", omitEmpty = true)
-            Boolean overhead,
-
             @Json(value = "Share by which forks differ.", omitEmpty = true)
             Double scatter,
 
@@ -149,20 +146,19 @@ public final class ResultJson {
             @Json(value = "Bytes of the new build's forks, if they differ.", omitEmpty = true)
             List<Double> forks,
 
-            @Json(value = "Upper bound of JMH's own bytes in the new build.", omitEmpty = true)
-            Double ofJmh) {
-        Count count() {
+            @Json(value = "True for bytes since 0.6.0; earlier ones include JMH's own.", omitEmpty = true)
+            Boolean withoutJmh) {
+        Count count(boolean bytes) {
             return new Count(
                     old,
                     newer,
                     Boolean.TRUE.equals(mean),
-                    Boolean.TRUE.equals(overhead),
                     orZero(scatter),
                     Boolean.TRUE.equals(chance),
                     forks == null
                             ? List.of()
                             : forks.stream().filter(Objects::nonNull).toList(),
-                    orZero(ofJmh));
+                    bytes && !Boolean.TRUE.equals(withoutJmh));
         }
     }
 
@@ -177,7 +173,6 @@ public final class ResultJson {
                                 count.before(),
                                 count.after(),
                                 count.mean() ? true : null,
-                                count.overhead() ? true : null,
                                 count.scatter() > 0 ? rounded(count.scatter()) : null,
                                 count.chance() ? true : null,
                                 count.forks().isEmpty()
@@ -185,7 +180,7 @@ public final class ResultJson {
                                         : count.forks().stream()
                                                 .map(bytes -> Math.rint(bytes * 100) / 100)
                                                 .toList(),
-                                count.ofJmh() > 0 ? rounded(count.ofJmh()) : null)));
+                                name.equals(AllocatedBytes.NAME) && !count.withJmh() ? true : null)));
         Sides bytes = counts.remove(AllocatedBytes.NAME);
         SortedMap<String, Other> parts = new TreeMap<>();
         result.parts().forEach((name, change) -> parts.put(name, other(change, change.margin())));
@@ -330,9 +325,9 @@ public final class ResultJson {
 
     private static SortedMap<String, Count> counts(Line line) {
         SortedMap<String, Count> counts = new TreeMap<>();
-        orNone(line.counts).forEach((name, sides) -> counts.put(name, sides.count()));
+        orNone(line.counts).forEach((name, sides) -> counts.put(name, sides.count(false)));
         if (line.bytes != null) {
-            counts.put(AllocatedBytes.NAME, line.bytes.count());
+            counts.put(AllocatedBytes.NAME, line.bytes.count(true));
         }
         return counts;
     }

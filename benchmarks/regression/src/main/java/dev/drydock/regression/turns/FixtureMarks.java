@@ -4,6 +4,7 @@ import static dev.drydock.regression.turns.GeneratedClasses.VERSION_AT;
 
 import dev.drydock.regression.Build;
 import dev.drydock.turns.Fixtures;
+import dev.drydock.turns.LoopBytes;
 import dev.drydock.turns.OwnIterations;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,7 +32,7 @@ import org.objectweb.asm.Opcodes;
 /**
  * Copies a class that JMH generated for a benchmark, with calls of {@link Fixtures} around those of {@code @Setup} and
  * {@code @TearDown} methods. JMH has no hook for that, and its profilers see a whole iteration. Fixtures of an iteration
- * are called through a {@link FixtureGate}. JMH's handling of sampled times is marked too. The code that JMH times
+ * are called through a {@link FixtureGate}. The measured loop is marked for {@link LoopBytes}. The code that JMH times
  * is not changed.
  */
 final class FixtureMarks {
@@ -41,9 +42,11 @@ final class FixtureMarks {
     private static final String CONTROL = "org/openjdk/jmh/runner/InfraControl";
     private static final String COUNTERS = "Lorg/openjdk/jmh/annotations/AuxCounters;";
 
-    /** The classes in which JMH stores sampled times. They allocate tens of kilobytes in a turn. */
-    private static final List<String> SAMPLES =
-            List.of("org/openjdk/jmh/util/SampleBuffer", "org/openjdk/jmh/results/SampleTimeResult");
+    /** The end of the name of the method with the measured loop. */
+    private static final String LOOP = "_jmhStub";
+
+    /** The class in which that loop stores sampled times. It allocates tens of kilobytes in a turn. */
+    private static final String SAMPLES = "org/openjdk/jmh/util/SampleBuffer";
 
     /** Arguments of a fixture that are only valid during one of JMH's iterations. */
     private static final List<String> OF_A_TURN =
@@ -63,7 +66,6 @@ final class FixtureMarks {
     /** The states that are {@code @AuxCounters}. */
     private final Set<String> counters = new HashSet<>();
 
-    private boolean marked;
     private IterationFixtures ofIterations = IterationFixtures.NONE;
 
     private FixtureMarks(ClassLoader classes) {
@@ -71,7 +73,7 @@ final class FixtureMarks {
     }
 
     /**
-     * Writes the copy, unless there is nothing to mark.
+     * Writes the copy.
      *
      * @param generated name of the class
      * @param folder that precedes the build on the class path
@@ -97,12 +99,12 @@ final class FixtureMarks {
     }
 
     private Optional<byte[]> copy(String name) {
-        return read(name).flatMap(original -> {
+        return read(name).map(original -> {
             ClassWriter writer = new ClassWriter(0);
             reader(original).accept(new Marking(writer), 0);
             byte[] copy = writer.toByteArray();
             copy[VERSION_AT] = original[VERSION_AT];
-            return marked ? Optional.of(copy) : Optional.empty();
+            return copy;
         });
     }
 
@@ -207,25 +209,29 @@ final class FixtureMarks {
                     } else if (owner.equals(CONTROL) && method.equals("preSetup")) {
                         FixtureGate.call(mv, OwnIterations.class, "workBegins", "()V");
                     }
-                    if (SAMPLES.contains(owner)) {
-                        marked = true;
-                        FixtureGate.call(mv, Fixtures.class, "beforeSamples", "()V");
-                        super.visitMethodInsn(opcode, owner, method, type, isInterface);
-                        FixtureGate.call(mv, Fixtures.class, "afterInvocation", "()V");
-                        return;
-                    }
+                    Runnable call = () -> super.visitMethodInsn(opcode, owner, method, type, isInterface);
                     Optional<String> level = level(owner, method + type);
-                    marked |= level.isPresent();
                     if (level.equals(Optional.of("Iteration")) && mayWait(owner, type)) {
                         FixtureGate gate = new FixtureGate("drydock$" + gates.size(), owner, method, type, teardown);
                         gates.add(gate);
                         super.visitMethodInsn(Opcodes.INVOKESTATIC, generated, gate.name(), gate.descriptor(), false);
-                        return;
+                    } else if (level.equals(Optional.of("Invocation"))) {
+                        around(call, Fixtures.class, "beforeInvocation", "afterInvocation");
+                    } else if (level.isPresent()) {
+                        around(call, Fixtures.class, "before", "after");
+                    } else if (owner.equals(generated) && method.endsWith(LOOP)) {
+                        around(call, LoopBytes.class, "begin", "end");
+                    } else if (owner.equals(SAMPLES)) {
+                        around(call, LoopBytes.class, "pause", "resume");
+                    } else {
+                        call.run();
                     }
-                    Optional<String> kind = level.map(each -> each.equals("Invocation") ? each : "");
-                    kind.ifPresent(suffix -> FixtureGate.call(mv, Fixtures.class, "before" + suffix, "()V"));
-                    super.visitMethodInsn(opcode, owner, method, type, isInterface);
-                    kind.ifPresent(suffix -> FixtureGate.call(mv, Fixtures.class, "after" + suffix, "()V"));
+                }
+
+                private void around(Runnable call, Class<?> marks, String before, String after) {
+                    FixtureGate.call(mv, marks, before, "()V");
+                    call.run();
+                    FixtureGate.call(mv, marks, after, "()V");
                 }
             };
         }

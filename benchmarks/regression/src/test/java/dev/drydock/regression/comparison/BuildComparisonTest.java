@@ -101,6 +101,7 @@ class BuildComparisonTest {
 
     private String savedAt = "";
     private boolean savedMean;
+    private boolean savedWithJmh;
 
     @Test
     void aCountOfZeroIsDifferentWorkToo() {
@@ -388,49 +389,19 @@ class BuildComparisonTest {
                         != each.benchmark().name().startsWith("1000"));
     }
 
-    @Test
-    void bytesOfJmhAreNoChangeAtAnySpeed(@TempDir Path folder) throws IOException {
-        for (int operations : new int[] {4, 5, 40, 41}) {
-            for (int threads : new int[] {1, 8}) {
-                for (int more : new int[] {0, 200}) {
-                    race.with(
-                            more + " in " + operations + " of " + threads,
-                            () -> IntStream.range(0, 6)
-                                    .mapToObj(i -> i % 2 == 0
-                                            ? withJmh(0, 5, threads, 1000)
-                                            : withJmh(1, operations, threads, 1000 + more))
-                                    .toList());
-                }
-            }
-        }
-
-        ResultFile file = ResultFile.of(folder.resolve("results.jsonl"));
-        for (BenchmarkOutcome each : run()) {
-            assertThat(((Compared) each).changed().isEmpty())
-                    .isEqualTo(each.benchmark().name().startsWith("0"));
-            file.add(((Compared) each).result());
-        }
-        assertThat(ResultHistory.read(file.path(), 0.03, any -> true).curves())
-                .filteredOn(curve -> !curve.isTime())
-                .hasSize(16)
-                .allMatch(curve ->
-                        curve.steps().isEmpty() == curve.benchmark().name().startsWith("0"));
-    }
-
-    /** A fork reports no bytes if its turns have so few operations that all may be JMH's. */
     @ParameterizedTest
-    @ValueSource(ints = {0, 24, 64})
-    void bytesThatAFasterBuildUncoversAreNoChange(int bytes, @TempDir Path folder) throws IOException {
+    @ValueSource(ints = {0, 24, 64, 1000})
+    void eightMoreBytesAreAChangeAtAnySpeed(int bytes, @TempDir Path folder) throws IOException {
         int[] speeds = {1, 3, 4, 8, 9, 4000};
         ResultFile file = ResultFile.of(folder.resolve("results.jsonl"));
         for (int old : speeds) {
-            race.with("a", () -> List.of(withJmh(0, old, 1, bytes), withJmh(1, old, 1, bytes)));
+            race.with("a", () -> List.of(turn(0, old, bytes), turn(1, old, bytes)));
             List<ComparedBenchmark> saved = List.of(ResultJson.read(ResultJson.write(only().result())));
             for (int now : speeds) {
-                for (int more : new int[] {0, 10 + 700 / Math.min(old, now)}) {
-                    race.with("a", () -> List.of(withJmh(0, old, 1, bytes), withJmh(1, now, 1, bytes + more)));
+                for (int more : new int[] {0, 8}) {
+                    race.with("a", () -> List.of(turn(0, old, bytes), turn(1, now, bytes + more)));
                     Compared compared = unexplained();
-                    race.with("a", () -> List.of(withJmh(0, now, 1, bytes + more)));
+                    race.with("a", () -> List.of(turn(0, now, bytes + more)));
 
                     assertThat(List.of(compared, sinceSaved(saved).getFirst()))
                             .as("%d more bytes in %d operations instead of %d", more, now, old)
@@ -447,15 +418,6 @@ class BuildComparisonTest {
         }
     }
 
-    @Test
-    void aSlowTurnWithoutBytesHidesNoLaterAllocation() {
-        race.with("a", () -> List.of(withJmh(0, 1, 1, 0), withJmh(1, 1, 1, 0), withJmh(1, 4000, 1, 0)));
-        List<ComparedBenchmark> saved = List.of(only().result());
-        race.with("a", () -> List.of(withJmh(0, 4000, 1, 24)));
-
-        assertThat(sinceSaved(saved).getFirst().hasWorseCounts()).isTrue();
-    }
-
     /** Skips the search for reasons, which waits for a signal. */
     private Compared unexplained() {
         ComparisonOrigin origin = new ComparisonOrigin("old", "new", "", "");
@@ -464,39 +426,8 @@ class BuildComparisonTest {
                 .getFirst();
     }
 
-    /** The saved 100 bytes are those of 20 operations in a turn. */
-    @Test
-    void bytesOfJmhAreNoChangeSinceSavedOnes() {
-        for (int operations : new int[] {10, 15, 20, 40}) {
-            for (int threads : new int[] {1, 8}) {
-                for (int more : new int[] {0, 64}) {
-                    race.with(
-                            more + " in " + operations + " of " + threads,
-                            () -> List.of(withJmh(0, operations, threads, 80 + more)));
-                }
-            }
-        }
-
-        assertThat(changesSinceSaved().stream().map(Map::isEmpty))
-                .containsExactlyElementsOf(race.benchmarks().stream()
-                        .map(each -> each.name().startsWith("0"))
-                        .toList());
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {1000, 800})
-    void savedBytesOfJmhAreNoFallInAFasterBuild(int now) {
-        race.with("a", () -> List.of(withJmh(0, 5, 1, 1000), withJmh(1, 5, 1, 1000)));
-        List<ComparedBenchmark> saved = List.of(ResultJson.read(ResultJson.write(only().result())));
-
-        sinceSaved(saved, now < 1000, () -> List.of(withJmh(0, 100, 1, now)));
-    }
-
-    /** A turn in which each thread has this many operations, and JMH allocates 400 bytes. */
-    private static ProcessTurn withJmh(int side, long operations, int threads, double bytes) {
-        double all = DrawnBenchmark.reported(bytes, operations);
-        return new ProcessTurn(
-                side, false, operations * threads, 1, 1, Double.NaN, all, Map.of(), false, Map.of(), 0, threads);
+    private static ProcessTurn turn(int side, long operations, double bytes) {
+        return new ProcessTurn(side, false, operations, 1, 1, bytes, Map.of());
     }
 
     @Test
@@ -717,6 +648,7 @@ class BuildComparisonTest {
     @Test
     void bytesSavedByEarlyReleasesAreComparedWithTheLowestTurn() {
         race.with("a", rarely(2000, 0));
+        savedWithJmh = true;
         savedAt = "2026-12-25T10:00:00Z";
         assertThat(changesSinceSaved()).containsExactly(Map.of("bytes", new Count(100, 0)));
 
@@ -820,7 +752,11 @@ class BuildComparisonTest {
                 BuildVerdict.FASTER,
                 Optional.empty(),
                 Optional.empty(),
-                new TreeMap<>(Map.of("bytes", new Count(1, bytes, savedMean), "events", new Count(1, events))),
+                new TreeMap<>(Map.of(
+                        "bytes",
+                        new Count(1, bytes, savedMean, 0, false, List.of(), savedWithJmh),
+                        "events",
+                        new Count(1, events))),
                 "older",
                 "old",
                 1,

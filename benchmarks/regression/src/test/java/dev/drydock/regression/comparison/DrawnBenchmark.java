@@ -1,7 +1,6 @@
 package dev.drydock.regression.comparison;
 
 import dev.drydock.regression.ProcessTurn;
-import dev.drydock.turns.Measured;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +41,6 @@ record DrawnBenchmark(
     static final String HITS = "hits";
 
     private static final int TURNS = 6;
-    private static final double JMH_BYTES = 400;
 
     enum Quantity {
         NOTHING,
@@ -125,12 +123,6 @@ record DrawnBenchmark(
                 size);
     }
 
-    /** Returns the bytes of an operation as a fork reports them: with JMH's, or 0 if all of them may be JMH's. */
-    static double reported(double own, long operations) {
-        double all = own + JMH_BYTES / (double) operations;
-        return all * (double) operations <= Measured.JMH_BYTES ? 0 : all;
-    }
-
     private static double any(SplittableRandom random, double... values) {
         return values[random.nextInt(values.length)];
     }
@@ -144,9 +136,7 @@ record DrawnBenchmark(
     boolean isClear(Quantity quantity) {
         return quantity == changed
                 && switch (quantity) {
-                    case BYTES ->
-                        Math.abs(size) * bytes >= 4 + 2 * JMH_BYTES / operations
-                                && (Math.abs(size) > 0.2 || hasSteadyBytes());
+                    case BYTES -> Math.abs(size) * bytes >= 4 && (Math.abs(size) > 0.2 || hasSteadyBytes());
                     case HITS -> hitValues == 1;
                     default -> true;
                 };
@@ -212,7 +202,7 @@ record DrawnBenchmark(
                         nanos,
                         nanos,
                         Double.NaN,
-                        reported(own * (1 + more), done),
+                        own * (1 + more),
                         Map.of(HITS, hits),
                         false,
                         Map.of(),

@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -150,7 +151,7 @@ class GeneratedForksTest {
         assertRare();
     }
 
-    /** Only the first build may change the bytes. The second is slower, so that JMH adds more. */
+    /** Only the first build may change the bytes. The second is slower. */
     @Test
     void aHistoryBlamesNoLaterBuild() throws IOException {
         for (int seed = 0; seed < Integer.getInteger("benchmarks", 250); seed++) {
@@ -215,7 +216,7 @@ class GeneratedForksTest {
             Curve curve = curveOfBytes(results);
             if (results.getFirst().hasWorseCounts()) {
                 count("step at an equal build", answer(curve, "c2").isChange());
-                if (drawn.isClear(Quantity.BYTES) && drawn.hasSteadyBytes() && drawn.operations() > 200) {
+                if (drawn.isClear(Quantity.BYTES) && drawn.hasSteadyBytes()) {
                     count("missed step", answer(curve, "c3") != Answer.of(drawn.size()));
                 }
             }
@@ -223,7 +224,6 @@ class GeneratedForksTest {
         assertRare();
     }
 
-    /** Bursts fall into every long turn, where they look like fewer bytes of JMH. */
     @Test
     void acceptedBytesBesideBurstsDoNotDependOnTheMachine() {
         for (int seed = 0; seed < Integer.getInteger("benchmarks", 250); seed++) {
@@ -239,7 +239,8 @@ class GeneratedForksTest {
                 count("rise on a faster one", !(rise instanceof CountFinding.Changed));
             }
             // Earlier releases accepted JMH's bytes too.
-            Counts inflated = new Counts(new TreeMap<>(Map.of("bytes", 28.0, "hits", 100.0)), new TreeSet<>());
+            Counts inflated = new Counts(
+                    new TreeMap<>(Map.of("bytes", 28.0, "hits", 100.0)), new TreeSet<>(), OptionalDouble.empty(), true);
             AcceptedCounts older = new AcceptedCounts(JDK, List.of(new Counted(BENCHMARK, inflated)));
             count("older file", !(check(older, slow.forks(false, 4), false) instanceof CountFinding.Same));
         }

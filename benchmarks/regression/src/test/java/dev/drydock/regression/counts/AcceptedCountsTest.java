@@ -44,7 +44,7 @@ class AcceptedCountsTest {
         assertThat(Files.readAllLines(file))
                 .hasSize(5)
                 .contains("{\"benchmark\":\"org.example.B.b\",\"counts\":{\"bytes\":2,\"events\":2.5},"
-                        + "\"varying\":[\"commits\"]},");
+                        + "\"varying\":[\"commits\"],\"withoutJmh\":true},");
         assertThatThrownBy(() -> ResultFile.of(file)).hasMessageContaining("is not a results file");
         assertThat(AcceptedCounts.read(file)).isEqualTo(counts);
         assertThat(counts.all().getLast().isScenario()).isTrue();

@@ -9,7 +9,6 @@ import dev.drydock.regression.counts.CountFinding.Broken;
 import dev.drydock.regression.counts.CountFinding.Changed;
 import dev.drydock.regression.counts.CountFinding.New;
 import dev.drydock.regression.counts.CountFinding.Same;
-import dev.drydock.turns.Measured;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
@@ -179,63 +178,27 @@ class CountsCheckTest {
                 .isInstanceOf(CountFinding.NotChecked.class);
     }
 
-    /** JMH allocates in every turn, and a slower machine divides that among fewer operations. */
+    /** With one operation in a turn, it takes 20 ms or more. */
     @ParameterizedTest
-    @ValueSource(ints = {1, 8})
-    void bytesDoNotDependOnTheSpeedOfTheMachine(int threads) {
-        CountsCheck check = new CountsCheck(accepted(216, 7), 25, false);
-        for (int operations : new int[] {1, 3, 30, 300, 30_000}) {
-            for (int bytes : new int[] {208, 216, 224}) {
-                LongFunction<ProcessTurn> turn = count -> new ProcessTurn(
-                        0,
-                        count > operations,
-                        count * threads,
-                        1,
-                        1,
-                        0,
-                        bytes + 400.0 / (double) count,
-                        Map.of("events", 7.0),
-                        false,
-                        Map.of(),
-                        0,
-                        threads);
-
-                assertThat(check.check(
-                                STEP,
-                                any -> List.of(turn.apply(operations)),
-                                any -> Collections.nCopies(5, turn.apply(15L * operations))))
-                        .as("%d bytes in %d operations", bytes, operations)
-                        .isInstanceOf(bytes == 216 ? Same.class : Changed.class);
-            }
-        }
-    }
-
-    /** A fork reports no bytes if its turns have so few operations that all may be JMH's. */
-    @ParameterizedTest
-    @ValueSource(ints = {0, 24, 64, 96})
-    void fewBytesDoNotDependOnTheMachineThatAcceptedThem(int bytes) {
+    @ValueSource(ints = {0, 24, 64, 96, 216})
+    void bytesDoNotDependOnTheSpeedOfTheMachine(int bytes) {
         int[] speeds = {1, 2, 3, 6, 7, 30, 30_000};
         AcceptedCounts none = new AcceptedCounts(25, List.of());
         for (int old : speeds) {
             AcceptedCounts file = none.accepting(List.of(check(none, true, bytes, old)), 25);
             for (int now : speeds) {
-                assertThat(check(file, false, bytes, now))
-                        .as("%d operations instead of %d", now, old)
-                        .isInstanceOf(Same.class);
-                assertThat(check(file, false, bytes + 160, now)).isInstanceOf(Changed.class);
-                assertThat(check(file, false, 0, now)).isInstanceOf(bytes > 40 / now ? Changed.class : Same.class);
+                for (int other : new int[] {0, Math.max(0, bytes - 8), bytes, bytes + 8}) {
+                    assertThat(check(file, false, other, now))
+                            .as("%d bytes in %d operations instead of %d", other, now, old)
+                            .isInstanceOf(other == bytes ? Same.class : Changed.class);
+                }
             }
         }
-        // Earlier releases accepted such bytes as none.
-        assertThat(check(accepted(0, 7), false, bytes, 1)).isInstanceOf(Same.class);
     }
 
     private static CountFinding check(AcceptedCounts file, boolean accepting, double bytes, long operations) {
-        LongFunction<ProcessTurn> turn = count -> {
-            double all = bytes * (double) count + 500;
-            double reported = all <= Measured.JMH_BYTES ? 0 : all / (double) count;
-            return new ProcessTurn(0, count > operations, count, 1, 1, reported, Map.of("events", 7.0));
-        };
+        LongFunction<ProcessTurn> turn =
+                count -> new ProcessTurn(0, count > operations, count, 1, 1, bytes, Map.of("events", 7.0));
         return new CountsCheck(file, 25, accepting)
                 .check(
                         STEP,

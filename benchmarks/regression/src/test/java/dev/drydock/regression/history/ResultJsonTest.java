@@ -25,7 +25,7 @@ class ResultJsonTest {
                                 + "\"clock\":\"cpu\",\"pairs\":2,\"pairValues\":[0.102,0.119],\"morePairs\":0,"
                                 + "\"otherClock\":{\"clock\":\"wall\",\"verdict\":\"unclear\",\"change\":0.05,"
                                 + "\"interval\":[-0.01,0.11],\"level\":0.99,\"pairValues\":[0.02,0.08],\"morePairs\":7},"
-                                + "\"seconds\":57.1,\"bytes\":{\"old\":216.0,\"new\":258.0},"
+                                + "\"seconds\":57.1,\"bytes\":{\"old\":216.0,\"new\":258.0,\"withoutJmh\":true},"
                                 + "\"counts\":{\"events\":{\"old\":10.0,\"new\":10.0}},"
                                 + "\"old\":\"3f2a1c9\",\"new\":\"b81d07e\",\"at\":\"2026-05-03T10:00:00Z\",\"machine\":\"two cores\"}");
     }

@@ -116,9 +116,8 @@ class JmhRaceTest {
                 });
                 // An array has a header of 16 bytes.
                 assertThat(turns.subList(2, 8))
-                        .as("bytes of JMH in %s", benchmark.mode())
-                        .anyMatch(turn ->
-                                (turn.bytes() - (turn.side() == 0 ? 1016 : 3016)) * (double) turn.operations() < 2_000);
+                        .as(benchmark.mode())
+                        .anyMatch(turn -> turn.bytes() == (turn.side() == 0 ? 1016 : 3016));
                 assertThat(turns).filteredOn(ProcessTurn::warmup).hasSize(2);
                 assertThat(turns.getLast().parts().containsKey("p99"))
                         .isEqualTo(benchmark.mode().equals("sample"));

@@ -1,0 +1,88 @@
+package dev.drydock.regression.turns;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drydock.regression.Benchmark;
+import dev.drydock.regression.Build;
+import dev.drydock.regression.ProcessTurn;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Real JMH. Operations are so slow that a single byte of JMH in a turn would show. An array has a header of 16 bytes. */
+@Timeout(600)
+@Tag("process")
+class LoopBytesTest {
+    private static final String BODY = """
+            static Object after(long millis, Object result) throws Exception {
+                java.util.concurrent.locks.LockSupport.parkNanos(1_000_000 * millis);
+                return result;
+            }
+            @Benchmark public Object nothing() throws Exception { return after(2, null); }
+            @Benchmark public Object array() throws Exception { return after(2, new byte[8]); }
+            @Benchmark public Object slow() throws Exception { return after(400, new byte[8]); }
+            @State(Scope.Thread) public static class Prepared {
+                public Object kept;
+                @Setup(Level.Iteration) public void early() { kept = new byte[900_000]; }
+                @Setup(Level.Invocation) public void open() { kept = new byte[5_000]; }
+                @TearDown(Level.Invocation) public void close() { kept = new byte[3_000]; }
+            }
+            @Benchmark public Object prepared(Prepared state) throws Exception { return array(); }
+            @State(Scope.Benchmark) public static class Helper {
+                volatile Object kept;
+                volatile boolean asked;
+                @Setup public void start() {
+                    Thread thread = new Thread(() -> {
+                        for (; ; Thread.yield()) if (asked) { kept = new byte[1_000]; asked = false; }
+                    });
+                    thread.setDaemon(true);
+                    thread.start();
+                }
+            }
+            @Benchmark public Object helped(Helper helper) throws Exception {
+                for (helper.asked = true; helper.asked; ) Thread.yield();
+                return array();
+            }
+            """;
+
+    @TempDir
+    static Path folder;
+
+    private static Build build;
+
+    @BeforeAll
+    static void compile() throws IOException {
+        build = CompiledBenchmarks.build("build", folder, BODY);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            0    | nothing -bm all
+            24   | array -bm all
+            24   | slow
+            24   | prepared -bm all
+            24   | prepared -bm all -t 4
+            24   | array -t 2 -jvmArgs -Djmh.executor=FJP
+            1040 | helped
+            """)
+    void bytesAreThoseOfTheBenchmarkAlone(double bytes, String words) {
+        JmhCommand command =
+                new JmhCommand(BenchmarkJava.own(), List.of((words + " -wi 1 -w 5ms -i 3 -r 5ms").split(" ")));
+        try (JmhRace race = JmhRace.start(List.of(Side.of(build)), command, folder.resolve("log"), new Random(1))) {
+            for (Benchmark benchmark : race.benchmarks()) {
+                List<Double> turns =
+                        race.round(benchmark).stream().map(ProcessTurn::bytes).toList();
+
+                // The JVM allocates in a worker when it loads a class or asks for a compilation.
+                assertThat(turns).as(benchmark.mode()).contains(bytes).allMatch(each -> each >= bytes);
+            }
+        }
+    }
+}
