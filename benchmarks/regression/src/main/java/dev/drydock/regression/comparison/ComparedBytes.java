@@ -13,20 +13,17 @@ import java.util.stream.Stream;
 
 /**
  * The bytes that an operation allocates in two builds. They have changed if the {@link ForkBytes} of the builds are clearly
- * separated. If those vary, or other turns allocate much more, the {@link TotalBytes} are compared too. The
+ * separated. If those vary, or other turns allocate much more, their means are compared too. The
  * {@link ComparedForks} must confirm any change.
  */
 final class ComparedBytes {
     private final ForkBytes before;
     private final ForkBytes after;
-    private final TotalBytes totals = new TotalBytes();
-    private boolean saved;
-    private boolean savedWithJmh;
-    private boolean savedLowest;
-    private boolean savedMean;
-    private double savedScatter;
-    private List<Double> savedForks = List.of();
-    private List<Double> oldForks = List.of();
+
+    /** Whether the old build is that of a saved result, and its bytes there. */
+    private boolean isSaved;
+
+    private Count saved = new Count(0, 0);
     private List<ProcessTurn> lastRound = List.of();
 
     /** @param margin the relative difference that may be chance */
@@ -37,26 +34,16 @@ final class ComparedBytes {
 
     /** Takes the new build of a result that was saved at this time as the old build. */
     void addSaved(Count bytes, String at) {
-        before.add(bytes.after());
-        saved = true;
-        savedWithJmh = bytes.withJmh();
-        savedLowest = savedWithJmh && OldBytes.lacksBursts(at);
-        savedMean = bytes.mean();
-        savedScatter = bytes.scatter();
-        savedForks = bytes.forks();
-        oldForks = ComparedForks.of(bytes);
+        before.add(bytes.after(), bytes.withJmh() && OldBytes.lacksBursts(at) ? Double.NaN : bytes.after());
+        isSaved = true;
+        saved = bytes;
     }
 
     /** @param first the side that is side 0 of the round */
     void add(List<ProcessTurn> round, int first) {
         lastRound = round;
-        if (first == 0) {
-            totals.add(round);
-        } else if (saved && !savedLowest) {
-            totals.add(before.low(), round);
-        }
-        before.add(round.stream().filter(turn -> !turn.warmup() && turn.side() + first == 0));
-        after.add(round.stream().filter(turn -> !turn.warmup() && turn.side() + first == 1));
+        before.add(round, -first);
+        after.add(round, 1 - first);
     }
 
     /** Returns the bytes of both builds; empty unless both have some. Means would hide an unclear rise of the lowest turns. */
@@ -73,8 +60,13 @@ final class ComparedBytes {
                         false));
     }
 
+    /** Takes the means if the lowest turns miss bursts, or would pass for exact although they differ between forks. */
     private Optional<Count> estimate() {
-        return before.isEmpty() || after.isEmpty() ? Optional.empty() : means().or(() -> Optional.of(lowest()));
+        if (before.isEmpty() || after.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean vague = (before.varies() || after.varies()) && (!lowestChanged() || seemsStep(means()));
+        return Optional.of(hasMeans() && (vague || needsSavedMean() || hasBursts()) ? means() : lowest());
     }
 
     /** Returns the bytes if they differ by more than chance. */
@@ -88,22 +80,19 @@ final class ComparedBytes {
 
     private boolean isConfirmed(Count bytes) {
         // Means vary so much that those of a few forks are often apart by chance.
-        boolean enough = !bytes.mean() || after.each().size() >= ForkBytes.LEAD;
-        if (saved) {
-            return enough && new ComparedForks(oldForks, newForks(bytes)).confirm(bytes);
-        }
-        return new ComparedForks(before.each(), after.each()).confirm(bytes)
-                || (bytes.mean() && enough && totals.each().confirm(bytes));
+        boolean enough = !bytes.mean() || after.each(false).size() >= ForkBytes.LEAD;
+        return (enough && forks(bytes.mean()).confirm(bytes))
+                || (!isSaved && forks(false).confirm(bytes));
     }
 
-    private List<Double> newForks(Count bytes) {
-        return bytes.mean() ? totals.each().after() : after.each();
+    private ComparedForks forks(boolean mean) {
+        return new ComparedForks(isSaved ? ComparedForks.of(saved) : before.each(mean), after.each(mean));
     }
 
     /** Returns true if the saved bytes differ only by how they were measured. */
     private boolean isDueToJmh(Count bytes) {
         double own = OldBytes.nearest(bytes.before(), bytes.after(), bytes.mean(), lastRound);
-        return savedWithJmh && seemsStep(bytes) && !seemsStep(new Count(own, bytes.after(), bytes.mean()));
+        return saved.withJmh() && seemsStep(bytes) && !seemsStep(new Count(own, bytes.after(), bytes.mean()));
     }
 
     /** Returns true if a history would take a difference for a step, unless it is marked. */
@@ -115,9 +104,9 @@ final class ComparedBytes {
 
     /** A few forks may miss a level, so the latest saved ones are kept until the bytes change. */
     private List<Double> toSave(Count bytes) {
-        List<Double> kept = changed().isEmpty() ? savedForks : List.of();
+        List<Double> kept = changed().isEmpty() ? saved.forks() : List.of();
         List<Double> all =
-                Stream.concat(kept.stream(), newForks(bytes).stream()).toList();
+                Stream.concat(kept.stream(), after.each(bytes.mean()).stream()).toList();
         List<Double> latest = all.subList(Math.max(0, all.size() - DecisionRule.DEFAULT_MAX_PAIRS), all.size());
         double least = Collections.min(latest);
         boolean agree = (kept.isEmpty() && !bytes.mean() && after.allAgree())
@@ -133,12 +122,12 @@ final class ComparedBytes {
         if (estimate().isEmpty()) {
             return false;
         }
-        boolean doubt = lowestChanged() || !savedForks.isEmpty();
+        boolean doubt = lowestChanged() || !saved.forks().isEmpty();
         // Bursts often differ by chance, so beside steady lowest turns only a rise is worth further pairs.
-        boolean steady = !saved && after.allAgree() && !after.maySettle();
+        boolean steady = !isSaved && after.allAgree() && !after.maySettle();
         return unconfirmed().filter(bytes -> !(bytes.mean() && steady)).isPresent()
                 || Stream.of(before, after)
-                        .skip(saved ? 1 : 0)
+                        .skip(isSaved ? 1 : 0)
                         .anyMatch(build -> build.maySettle() && (!build.allAgree() || doubt));
     }
 
@@ -151,43 +140,54 @@ final class ComparedBytes {
     /** Until the forks have settled, a single unusual one closes the gap between the builds. */
     private boolean mostForksRose() {
         Count lowest = lowest();
-        return after.isApart(lowest.after() - lowest.before(), lowest.before())
+        return lowest.after() > lowest.before()
+                && seemsStep(lowest)
                 && !isDueToJmh(lowest)
-                && new ComparedForks(saved ? oldForks : before.each(), after.each()).show(lowest);
+                && forks(false).show(lowest);
     }
 
-    /** Returns the means if the lowest turns miss bursts, or would pass for exact although they differ between forks. */
-    private Optional<Count> means() {
-        boolean vague = (before.varies() || after.varies()) && (!lowestChanged() || totals.differ());
-        return vague || needsSavedMean() ? totals.means() : totals.above(lowest(), lowestChanged());
+    private Count means() {
+        return new Count(before.mean(), after.mean(), true);
+    }
+
+    private boolean hasMeans() {
+        return !Double.isNaN(before.mean() + after.mean());
+    }
+
+    /**
+     * Returns true if the mean of either build is clearly above its lowest turn, or if only the means show a change. Saved bytes
+     * may be either figure, so those that agree with the lowest turn are taken for it.
+     */
+    private boolean hasBursts() {
+        Count lowest = lowest();
+        boolean above = isFarAbove(before.mean(), lowest.before()) || isFarAbove(after.mean(), lowest.after());
+        return hasMeans() && (lowestChanged() ? above : !isSaved && (above || seemsStep(means())));
+    }
+
+    private boolean isFarAbove(double mean, double lowest) {
+        return mean > lowest && seemsStep(new Count(lowest, mean, true));
     }
 
     /** Of two middle forks the lower is warm, but saved bytes may confirm the higher. */
     private Count lowest() {
-        return new Count(before.withoutLuck(before.low()), after.withoutLuck(saved ? before.low() : after.low()));
+        return new Count(before.withoutLuck(before.low()), after.withoutLuck(isSaved ? before.low() : after.low()));
     }
 
     /** The few forks of one build may agree by chance, so a saved scatter fades only gradually. */
     private double scatter() {
-        return savedScatter * after.low() >= AllocatedBytes.LEAST
-                ? (savedScatter + after.scatter()) / 2
+        return saved.scatter() * after.low() >= AllocatedBytes.LEAST
+                ? (saved.scatter() + after.scatter()) / 2
                 : Math.max(before.scatter(), after.scatter());
     }
 
     /** A lowest turn shows nothing if it is below a mean or its forks, or differs between forks, so the means must decide. */
     private boolean needsSavedMean() {
-        double highest = savedForks.stream().reduce(before.low(), Math::max);
-        return savedMean && (after.varies() || (lowestChanged() && after.low() < highest));
+        double highest = saved.forks().stream().reduce(before.low(), Math::max);
+        return saved.mean() && (after.varies() || (lowestChanged() && after.low() < highest));
     }
 
     private boolean lowestChanged() {
-        return isAbove(after, before) || isAbove(before, after);
-    }
-
-    /** Returns true if the usual bytes of one build are clearly above those of the other. */
-    private boolean isAbove(ForkBytes build, ForkBytes other) {
-        double high = other.usual().high();
-        return other.isApart(build.low() - high, high);
+        return before.isBelow(after.low()) || after.isBelow(before.low());
     }
 
     private boolean hasChanged(Count count) {
@@ -195,15 +195,14 @@ final class ComparedBytes {
             return false;
         }
         if (count.mean() && needsSavedMean()) {
-            return totals.differ();
+            return seemsStep(count);
         }
-        Count lowest = lowest();
-        boolean inLowest = lowestChanged();
-        if (totals.above(lowest, inLowest).isEmpty()) {
-            return inLowest;
+        if (!hasBursts()) {
+            return lowestChanged();
         }
         // Allocations may only have moved between all turns and a few.
-        return totals.differ()
-                || (inLowest && (count.after() - count.before()) / (lowest.after() - lowest.before()) > 0.5);
+        Count lowest = lowest();
+        return seemsStep(count)
+                || (lowestChanged() && (count.after() - count.before()) / (lowest.after() - lowest.before()) > 0.5);
     }
 }

@@ -2,15 +2,18 @@ package dev.drydock.regression.comparison;
 
 import dev.drydock.regression.AllocatedBytes;
 import dev.drydock.regression.ProcessTurn;
+import dev.drydock.stats.TrimmedMean;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The bytes that an operation of one build allocates in each fork, or in a saved result. Code that is not fully compiled allocates
  * more, so only the lowest turn of a fork counts. The bytes are settled once a clear majority of forks agrees: higher forks were then
  * cold, and lower ones lucky.
+ *
+ * <p>The mean of a fork, as in JMH's {@code gc.alloc.rate.norm}, also has the allocations that fall into few turns. It includes
+ * those of cold code too, so it needs a wide margin.
  */
 final class ForkBytes {
     /** The forks that agree must outnumber all others by this many. If a fifth are lucky, those get there once in 1,000 times. */
@@ -19,8 +22,12 @@ final class ForkBytes {
     /** Forks that agree may still become the majority if they are one in this many: there are usual, lucky and cold ones. */
     private static final int KINDS = 3;
 
+    /** A trimmed mean of fewer values drops none. */
+    private static final int TRIMMED = 5;
+
     private final double margin;
     private final List<Double> forks = new ArrayList<>();
+    private final List<Double> means = new ArrayList<>();
 
     /** The ranks of the lowest and the highest fork in the largest group that agrees. */
     private int first;
@@ -32,13 +39,24 @@ final class ForkBytes {
         this.margin = margin;
     }
 
-    /** Adds a fork's measured turns, unless they have no bytes. */
-    void add(Stream<ProcessTurn> turns) {
-        turns.mapToDouble(ProcessTurn::bytes).filter(bytes -> bytes >= 0).min().ifPresent(this::add);
+    /** Adds the measured turns of one side of a round, unless they have no bytes. */
+    void add(List<ProcessTurn> round, int side) {
+        List<ProcessTurn> turns = round.stream()
+                .filter(turn -> !turn.warmup() && turn.side() == side)
+                .toList();
+        turns.stream()
+                .mapToDouble(ProcessTurn::bytes)
+                .filter(bytes -> bytes >= 0)
+                .min()
+                .ifPresent(lowest -> add(lowest, ProcessTurn.mean(turns, ProcessTurn::bytes)));
     }
 
-    void add(double bytes) {
-        forks.add(bytes);
+    /** @param mean NaN if it is unknown */
+    void add(double lowest, double mean) {
+        if (Double.isFinite(mean)) {
+            means.add(mean);
+        }
+        forks.add(lowest);
         forks.sort(null);
         first = 0;
         last = 0;
@@ -75,9 +93,18 @@ final class ForkBytes {
         return forks.size() > 1 && agreeing() == forks.size();
     }
 
-    /** Returns the bytes of each fork. */
-    List<Double> each() {
-        return List.copyOf(forks);
+    /** Returns the mean or the lowest turn of each fork. */
+    List<Double> each(boolean mean) {
+        return List.copyOf(mean ? means : forks);
+    }
+
+    /** Returns the usual mean; NaN if there is none. Of forks that are too few to trim it takes the middle one, and of two the warm one. */
+    double mean() {
+        double[] sorted = means.stream().mapToDouble(mean -> mean).sorted().toArray();
+        if (sorted.length >= TRIMMED) {
+            return TrimmedMean.of(sorted).value();
+        }
+        return sorted.length == 0 ? Double.NaN : sorted[(sorted.length - 1) / 2];
     }
 
     boolean isEmpty() {
@@ -100,9 +127,10 @@ final class ForkBytes {
         return !isSettled() && isApart(middle - low(), low()) ? middle : low();
     }
 
-    /** Returns the range of the forks, without those that are known to be unusual. */
-    ValueRange usual() {
-        return new ValueRange(low(), isSettled() || !varies() ? middle().high() : bytes(forks.size() - 1));
+    /** Returns true if these bytes are clearly above those of all forks that are not known to be unusual. */
+    boolean isBelow(double bytes) {
+        double high = isSettled() || !varies() ? middle().high() : forks.getLast();
+        return isApart(bytes - high, high);
     }
 
     /** Returns the range without unusual forks, and at least without the lowest and the highest fifth. */
