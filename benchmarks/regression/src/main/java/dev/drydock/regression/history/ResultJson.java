@@ -180,7 +180,7 @@ public final class ResultJson {
                                         : count.forks().stream()
                                                 .map(bytes -> Math.rint(bytes * 100) / 100)
                                                 .toList(),
-                                name.equals(AllocatedBytes.NAME) && !count.withJmh() ? true : null)));
+                                (name.equals(AllocatedBytes.NAME) && !count.withJmh()) ? true : null)));
         Sides bytes = counts.remove(AllocatedBytes.NAME);
         SortedMap<String, Other> parts = new TreeMap<>();
         result.parts().forEach((name, change) -> parts.put(name, other(change, change.margin())));

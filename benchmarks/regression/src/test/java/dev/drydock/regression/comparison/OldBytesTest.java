@@ -102,10 +102,13 @@ class OldBytesTest {
     }
 
     private AcceptedCounts counts(Case old) throws IOException {
-        String text = "{\"jdk\": 25, \"counts\": [{\"benchmark\":\"a\",\"counts\":{\"bytes\":%d},\"meanBytes\":%d}]}";
         return AcceptedCounts.read(Files.writeString(
                 folder.resolve("counts.json"),
-                String.format(Locale.ROOT, text, Math.round(old.saved(1)), Math.round(old.saved(15)))));
+                String.format(
+                        Locale.ROOT,
+                        "{\"jdk\": 25, \"counts\": [{\"benchmark\":\"a\",\"counts\":{\"bytes\":%d},\"meanBytes\":%d}]}",
+                        Math.round(old.saved(1)),
+                        Math.round(old.saved(15)))));
     }
 
     private static CountFinding check(AcceptedCounts file, boolean accepting, Case now, double bytes) {
