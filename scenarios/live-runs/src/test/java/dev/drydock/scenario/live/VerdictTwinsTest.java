@@ -226,6 +226,20 @@ class VerdictTwinsTest {
                 """, Verdict.Status.HELD);
     }
 
+    /** Clients that it refused would keep asking it, although the others have a new leader. */
+    @Test
+    @Tag("long")
+    void aHaltedNodeIsAsSilentAsACrashedOne() {
+        assertTwins("""
+                duration: 10s
+                measure: { warmup: 0s, start: running }
+                nodes: { group: { protocol: raft, count: 3, leader: n1 }, raft: { electionTimeout: 1s..2s } }
+                workload: { arrivals: { constant: 10/s }, operations: { write: 100% }, timeout: 6s, giveUp: 20s }
+                faults: [{ at: 2s, fullDisk: n1 }]
+                expect: [lost.operations < 5%]
+                """, Verdict.Status.HELD);
+    }
+
     /** Only live runs have this check. */
     @ParameterizedTest
     @CsvSource({"false, HELD, HELD", "true, BROKEN, UNDECIDED"})
