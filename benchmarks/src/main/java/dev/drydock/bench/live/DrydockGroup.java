@@ -61,6 +61,7 @@ final class DrydockGroup extends Group {
                     false,
                     0,
                     false,
+                    0,
                     0);
             Path plan = folder.resolve(name + ".json");
             Files.write(plan, Plans.write(new ProcessPlan("race", name, token, controls.get(i), WATCHDOG_NANOS, part)));

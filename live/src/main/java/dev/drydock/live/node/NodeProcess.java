@@ -41,7 +41,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class NodeProcess<S, M extends Message> implements AutoCloseable, ClientPort.Handler {
     private static final int INPUTS = 1 << 16;
     private static final int REQUESTS = 1 << 12;
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final long LEAST_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final NodePart part;
     private final RestartState restartState;
@@ -49,7 +49,7 @@ public final class NodeProcess<S, M extends Message> implements AutoCloseable, C
     private final StepTimes times;
     private final EventLoop loop;
     private final NodeClock clock = new NodeClock(0, 0);
-    private final WaitingRequests requests = new WaitingRequests(REQUESTS, PATIENCE_NANOS);
+    private final WaitingRequests requests;
     private final JournalProgress progress;
     private final NodeStatus status;
     private final NodeEvents nodeEvents;
@@ -98,6 +98,7 @@ public final class NodeProcess<S, M extends Message> implements AutoCloseable, C
         this.part = part;
         this.environment = environment;
         this.selected = selected;
+        requests = new WaitingRequests(REQUESTS, Math.max(LEAST_PATIENCE_NANOS, part.giveUpNanos()));
         Path folder = Path.of(part.folder());
         Files.createDirectories(folder);
         restartState = new RestartState(folder);

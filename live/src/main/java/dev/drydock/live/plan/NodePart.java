@@ -22,6 +22,7 @@ import tools.jackson.databind.JsonNode;
  * @param firstLeader number of the node that is to win the first election; 0 for any
  * @param blockingDisk true to send nothing while the journal is being written
  * @param valueBytes length of the values that the run's clients write; 0 if none do
+ * @param giveUpNanos how long they wait for an operation; 0 without clients
  */
 public record NodePart(
         int self,
@@ -38,7 +39,8 @@ public record NodePart(
         boolean trace,
         int firstLeader,
         boolean blockingDisk,
-        int valueBytes)
+        int valueBytes,
+        long giveUpNanos)
         implements ProcessPart {
 
     /**

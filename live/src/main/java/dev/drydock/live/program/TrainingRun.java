@@ -76,6 +76,7 @@ public final class TrainingRun {
                 false,
                 0,
                 false,
+                0,
                 0);
     }
 }

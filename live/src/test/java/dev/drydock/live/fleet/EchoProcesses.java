@@ -44,6 +44,7 @@ public final class EchoProcesses {
                 false,
                 0,
                 false,
+                0,
                 0);
         ProcessPlan plan =
                 new ProcessPlan(run, "n" + (index + 1), TOKEN, fleet.address(index, Port.CONTROL), watchdogNanos, part);

@@ -151,7 +151,8 @@ class GroupLoadTest {
                 false,
                 0,
                 false,
-                LONGEST_VALUE);
+                LONGEST_VALUE,
+                0);
         AutoCloseable node =
                 process("n" + self, control, part, (context, it) -> NodeProcess.start(context, (NodePart) it));
         assertThat(ask(control, "/control/begin", "{\"at\":" + System.nanoTime() + "}"))

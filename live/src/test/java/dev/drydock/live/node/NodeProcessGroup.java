@@ -127,6 +127,7 @@ final class NodeProcessGroup implements AutoCloseable {
                 settings.trace(),
                 0,
                 false,
+                0,
                 0);
     }
 

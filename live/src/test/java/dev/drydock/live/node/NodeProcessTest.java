@@ -61,6 +61,7 @@ class NodeProcessTest {
                 false,
                 0,
                 false,
+                0,
                 0);
         return new ProcessPlan("test", "n1", TOKEN, control, HangGuard.NANOS, part);
     }

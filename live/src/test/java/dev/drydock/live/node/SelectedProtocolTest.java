@@ -33,6 +33,7 @@ class SelectedProtocolTest {
                 false,
                 0,
                 false,
+                0,
                 0);
     }
 

@@ -111,7 +111,8 @@ final class GroupMembers {
                 trace,
                 group.leaders().isEmpty() ? 0 : group.leaders().getFirst().number(),
                 spec.disk().blocking(),
-                spec.workload().map(WorkloadSpec::valueBytes).orElse(0));
+                spec.workload().map(WorkloadSpec::valueBytes).orElse(0),
+                spec.workload().map(WorkloadSpec::giveUpNanos).orElse(0L));
     }
 
     private static <O extends Record> void requireOwnTimers(ProtocolSpec<?, ?, O> protocol) {

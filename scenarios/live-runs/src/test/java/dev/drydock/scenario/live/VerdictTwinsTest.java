@@ -240,6 +240,20 @@ class VerdictTwinsTest {
                 """, Verdict.Status.HELD);
     }
 
+    /** The second write is committed after 32 s. */
+    @Test
+    @Tag("long")
+    void aNodeKeepsARequestAsLongAsItsClientWaits() {
+        assertTwins("""
+                duration: 4s
+                measure: { warmup: 0s, start: running }
+                nodes: { group: { protocol: raft, count: 2, leader: n1 }, raft: { checkQuorum: false, electionTimeout: 200s..300s } }
+                workload: { arrivals: { trace: { times: [0s, 3.9s] } }, operations: { write: 100% }, timeout: 45s, giveUp: 45s }
+                faults: [{ at: 2s, for: 34s, pause: n2 }]
+                expect: [lost.operations < 1%]
+                """, Verdict.Status.HELD);
+    }
+
     /** Only live runs have this check. */
     @ParameterizedTest
     @CsvSource({"false, HELD, HELD", "true, BROKEN, UNDECIDED"})
