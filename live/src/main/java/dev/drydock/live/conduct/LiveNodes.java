@@ -13,9 +13,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Applies faults to the nodes of a live run, through their containers and control ports. */
 final class LiveNodes implements NodeMeans {
+    private static final long HALT_PATIENCE_NANOS = 30_000_000_000L;
+
     private final Group group;
     private final List<String> clients;
     private final Processes processes;
@@ -149,6 +152,23 @@ final class LiveNodes implements NodeMeans {
             commands.set(node, path, body);
         } else {
             commands.once(node, path, body);
+        }
+        if (damage == Damage.FULL_DISK && amount == 0) {
+            awaitHalt(node);
+        }
+    }
+
+    /** The end of a full disk restarts the nodes that it has halted, so their reports must not still be on the way. */
+    private void awaitHalt(String node) {
+        JsonNode disk = commands.send(node, "/control/ran-out", null);
+        if (disk == null || !disk.path("ranOut").asBoolean()) {
+            return;
+        }
+        try {
+            new Settling(processes, List.of(node), node, System.nanoTime() + HALT_PATIENCE_NANOS)
+                    .await(() -> processes.state(node) != State.RUNNING, () -> node + " did not halt on a full disk");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 

@@ -17,7 +17,8 @@ final class JournalThread implements Runnable {
     private long reported;
     private boolean marked = true;
     private boolean stopped;
-    private volatile boolean full;
+    private boolean full;
+    private boolean ranOut;
 
     /**
      * Creates the thread's task.
@@ -32,8 +33,12 @@ final class JournalThread implements Runnable {
     }
 
     /** Sets whether writes fail as on a full disk. */
-    void full(boolean isFull) {
+    synchronized void full(boolean isFull) {
         full = isFull;
+    }
+
+    synchronized boolean ranOut() {
+        return ranOut;
     }
 
     /** Stops all writing. Runs on the journal's thread. */
@@ -120,8 +125,9 @@ final class JournalThread implements Runnable {
         }
     }
 
-    private void requireRoom() throws IOException {
+    private synchronized void requireRoom() throws IOException {
         if (full) {
+            ranOut = true;
             throw new IOException("No space left on device");
         }
     }

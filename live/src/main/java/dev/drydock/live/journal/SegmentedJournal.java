@@ -122,6 +122,11 @@ public final class SegmentedJournal implements NodeJournal {
         writer.full(isFull);
     }
 
+    /** Returns true if a write has met a {@link #full} disk, even if the listener has not heard of that yet. */
+    public boolean ranOut() {
+        return writer.ranOut();
+    }
+
     /** Returns statistics since the journal was opened. */
     public JournalMeasures measures() {
         return meter.measures();

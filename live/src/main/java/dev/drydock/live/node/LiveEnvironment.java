@@ -88,6 +88,11 @@ final class LiveEnvironment implements NodeEnvironment {
     }
 
     @Override
+    public boolean ranOut() {
+        return journal.ranOut();
+    }
+
+    @Override
     public void tear() {
         journal.tear();
     }

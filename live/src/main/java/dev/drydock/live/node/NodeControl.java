@@ -62,6 +62,7 @@ final class NodeControl<M> {
                 return null;
             });
         }
+        control.register("/control/ran-out", body -> Map.of("ranOut", environment.ranOut()));
         control.register(ControlPort.ALIVE, body -> node.loop().call(() -> true));
         control.register(
                 "/control/measured",

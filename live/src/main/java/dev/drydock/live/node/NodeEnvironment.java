@@ -33,6 +33,9 @@ interface NodeEnvironment {
     /** Makes writes fail as on a full disk, or succeed again. */
     void full(boolean isFull);
 
+    /** Returns true if a write has met a full disk, so that the node has halted or is about to. */
+    boolean ranOut();
+
     /** Leaves half a record at the end of the journal and stops writing. */
     void tear();
 

@@ -29,7 +29,11 @@ class IdleProcess implements FleetProcess {
 
     /** Reports that it is ready. */
     void ready(long nanos) {
-        lines.accept(Plans.json().writeValueAsString(new LiveEvent(nanos, name, LiveEvent.What.READY, "", 0)));
+        emit(nanos, LiveEvent.What.READY);
+    }
+
+    void emit(long nanos, LiveEvent.What what) {
+        lines.accept(Plans.json().writeValueAsString(new LiveEvent(nanos, name, what, "", 0)));
     }
 
     @Override

@@ -3,12 +3,16 @@ package dev.drydock.live.conduct;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.live.http.Draws;
+import dev.drydock.live.process.LiveEvent;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.sim.fault.ActiveFaults;
 import dev.drydock.sim.fault.Fault;
 import dev.drydock.sim.fault.NodeSelector;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -64,6 +68,20 @@ class LiveNodesTest {
         assertThat(cut("n1")).isEqualTo("[]");
         assertThat(loss("n1")).isZero();
         assertThat(slowness("n1")).isEqualTo(1);
+    }
+
+    @Test
+    void aNodeWhoseHaltIsReportedAfterTheFaultRestarts() {
+        IdleProcess first = (IdleProcess) played.ports.processes.container("n1");
+        played.ports.register("n1", "/control/ran-out", body -> {
+            CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS)
+                    .execute(() -> first.emit(System.nanoTime(), LiveEvent.What.HALTED));
+            return Map.of("ranOut", true);
+        });
+
+        begin(new Fault.FullDisk(FIRST)).run();
+
+        assertThat(played.ports.processes.lives("n1")).isEqualTo(2);
     }
 
     @Test

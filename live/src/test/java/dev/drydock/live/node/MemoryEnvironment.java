@@ -34,6 +34,11 @@ record MemoryEnvironment(int self, MemoryNetwork network, MemoryDisk storage) im
     }
 
     @Override
+    public boolean ranOut() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
     public void wipe() {
         throw new IllegalArgumentException("a disk in memory is not wiped");
     }

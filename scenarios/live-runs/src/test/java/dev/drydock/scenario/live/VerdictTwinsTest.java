@@ -254,6 +254,20 @@ class VerdictTwinsTest {
                 """, Verdict.Status.HELD);
     }
 
+    /** The fault is over before the controller has read that the node halted. */
+    @Test
+    @Tag("long")
+    void aNodeRestartsAfterTheBriefestFullDisk() {
+        assertTwins("""
+                duration: 15s
+                measure: { warmup: 0s, start: running }
+                nodes: { group: { protocol: raft, count: 1 } }
+                workload: { arrivals: { constant: 200/s }, operations: { write: 100% }, timeout: 500ms, giveUp: 1s }
+                faults: [{ at: 3s, for: 10ms, fullDisk: n1 }]
+                expect: [progress]
+                """, Verdict.Status.HELD);
+    }
+
     /** Only live runs have this check. */
     @ParameterizedTest
     @CsvSource({"false, HELD, HELD", "true, BROKEN, UNDECIDED"})
