@@ -16,7 +16,7 @@ final class LiveLayout implements GroupCondition.Layout {
     /** By the name of a node: those that it cannot reach. */
     final Map<String, List<String>> unreachable = new HashMap<>();
 
-    /** The faults in effect that are not crashes, pauses or cuts. */
+    /** The faults in effect that may delay operations, without stopping nodes or cutting links. */
     final List<ControllerAction> faults = new ArrayList<>();
 
     /** Those that the operator holds possible. A node reports only changes that it has applied, and repeats old ones after a restart. */

@@ -38,7 +38,7 @@ final class OperationReplay {
 
     private record Step(Attempted of, FailedAttempts attempts) {}
 
-    /** @param fault supplies a fault that is in effect now, other than a crash, a pause or a cut */
+    /** @param fault supplies one of the {@link LiveLayout#faults} */
     OperationReplay(OperationCauses causes, List<Attempted> operations, Supplier<Optional<String>> fault) {
         this.causes = causes;
         this.condition = causes.condition();

@@ -326,10 +326,15 @@ final class Replay {
         if (hitsGroup(fault)) {
             disturbed(now);
             wiped |= fault.disruption().hitsNodesBy(Disruption.WIPE);
-            if (fault.what() == ControllerAction.What.FAULT) {
+            if (mayDelay(fault.disruption())) {
                 layout.faults.add(fault);
             }
         }
+    }
+
+    /** Returns true if a fault can hold up operations unseen. All that the others do shows in processes and links. */
+    private static boolean mayDelay(Disruption fault) {
+        return fault.slowsNodes() || fault.hitsNodesBy("network") || fault.hitsNodesBy("clock");
     }
 
     private void ends(long now, OpenFault fault) {

@@ -162,6 +162,7 @@ class LiveCausesTest {
         "REMARK, nothing, 1000, 1",
         "FAULT, slow disk n1, 1000, 1",
         "FAULT, network, 1000, 0",
+        "FAULT, full disk n1, 1000, 1",
         "REMARK, nothing, 0, 0"
     })
     void aCollapseIsOverload(ControllerAction.What what, String text, long since, double overloaded) {

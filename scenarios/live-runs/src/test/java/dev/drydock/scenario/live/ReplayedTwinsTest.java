@@ -32,7 +32,7 @@ class ReplayedTwinsTest {
     private static final Pattern OF_ELECTIONS = Pattern.compile("first|lastingLeader|elections|split");
 
     /** From outside, nothing shows whether operations wait for one of these faults or in a queue. */
-    private static final Pattern UNSEEN = Pattern.compile("Disk:|clock:|wipe:|, network:");
+    private static final Pattern UNSEEN = Pattern.compile("slowDisk:|clock:|, network:");
 
     static LongStream seeds() {
         long first = Long.getLong("first", 1);
