@@ -15,12 +15,14 @@ import dev.drydock.live.outcome.TrialData.Attempted;
 import dev.drydock.live.plan.Security;
 import dev.drydock.live.plan.ServerPart;
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.Action;
 import dev.drydock.record.Checks;
 import dev.drydock.record.Evidence;
 import dev.drydock.record.Expectation;
 import dev.drydock.record.History;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.Operation;
+import dev.drydock.record.Outcome;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.TrialOutcome;
 import dev.drydock.record.VariantRecord;
@@ -168,7 +170,7 @@ public final class LiveTrials implements TrialRunner {
     }
 
     private static boolean isAnswered(Attempted read) {
-        return read.operation().outcome() == dev.drydock.record.Outcome.OK;
+        return read.operation().outcome() == Outcome.OK;
     }
 
     @Override
@@ -247,23 +249,29 @@ public final class LiveTrials implements TrialRunner {
         List<Operation> all = new ArrayList<>(outcome.history().operations());
         reads.forEach(read -> all.add(read.operation()));
         all.sort(Comparator.comparingLong(Operation::invokedNanos));
-        long answered = reads.stream().filter(LiveTrials::isAnswered).count();
-        boolean complete = answered == reads.size();
         List<Verdict> verdicts = new ArrayList<>(outcome.record().verdicts());
-        verdicts.add(
-                complete
-                        ? Verdict.held(
-                                Checks.DURABLE,
-                                new Evidence(answered, "key"),
-                                "after all nodes were killed at once, %s could be read back; what they held is part of"
-                                        + " the history that is checked")
-                        : Verdict.notChecked(
-                                Checks.DURABLE,
-                                "after all nodes were killed at once, only " + answered + " of " + reads.size()
-                                        + " keys could be read back"));
+        verdicts.add(durability(all, reads));
         return outcome.with(
                 outcome.record().withVerdicts(verdicts),
                 new History(all, outcome.history().places()));
+    }
+
+    private static Verdict durability(List<Operation> operations, List<Attempted> reads) {
+        long answered = reads.stream().filter(LiveTrials::isAnswered).count();
+        if (answered < reads.size()) {
+            return Verdict.notChecked(
+                    Checks.DURABLE,
+                    "after all nodes were killed at once, only " + answered + " of " + reads.size()
+                            + " keys could be read back");
+        } else if (operations.stream()
+                .noneMatch(each -> each.outcome() == Outcome.OK && !(each.action() instanceof Action.Read))) {
+            return Verdict.notChecked(Checks.DURABLE, "no write was acknowledged, so none could be lost");
+        }
+        return Verdict.held(
+                Checks.DURABLE,
+                new Evidence(answered, "key"),
+                "after all nodes were killed at once, %s could be read back; what they held is part of"
+                        + " the history that is checked");
     }
 
     /** Host measurements of all trials so far. */

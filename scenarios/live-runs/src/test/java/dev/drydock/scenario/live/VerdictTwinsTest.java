@@ -282,6 +282,17 @@ class VerdictTwinsTest {
                 .containsEntry(Checks.DURABLE, durable);
     }
 
+    @Test
+    @Tag("long")
+    void durabilityNeedsAnAcknowledgedWrite() {
+        assertThat(checks(live("""
+                duration: 3s
+                nodes: { group: { protocol: raft, count: 2 }, raft: { electionTimeout: 2s..3s } }
+                workload: { arrivals: { constant: 5/s }, operations: { write: 100% }, timeout: 500ms, giveUp: 1s }
+                faults: [{ at: 0s, pause: n2 }]
+                """))).containsEntry(Checks.DURABLE, Verdict.Status.UNDECIDED);
+    }
+
     private void assertTwins(String text, Verdict.Status complete) {
         RunRecord simulated = scenario(text).withTrials(List.of(1)).run();
         RunRecord live = live(text);
