@@ -70,21 +70,23 @@ final class ServiceOutcome {
             stats.watchOutages();
         }
         stats.watchServers(this::atServers);
-        stats.markStateAtEnd(
-                (groupInTrouble && served.calls().toGroup()) || endsFaulty(served, data, histories), false);
+        stats.markStateAtEnd(endsFaulty(served, data, histories, groupInTrouble), false);
         steps().forEach(this::replay);
         calls.wasted(Math.round(growth(process -> isServer(process) || isBalancer(process), CounterReading.WASTED)));
     }
 
-    /** Returns true if a server of a service, or of one that it needs, did not answer or was slowed when the load ended. */
-    private static boolean endsFaulty(Served served, TrialData data, Map<String, ServerHistory> histories) {
+    /** Returns true if a server of a service, or a server or group that it needs, did not answer or was slowed when the load ended. */
+    private static boolean endsFaulty(
+            Served served, TrialData data, Map<String, ServerHistory> histories, boolean groupInTrouble) {
         long end = data.window().endNanos();
         List<String> callees = served.calls().needed();
         return histories
                         .get(served.service())
                         .any(state -> !state.isInService() || state == ServerState.SLOWED, end, end)
+                || (groupInTrouble && served.calls().made().stream().anyMatch(MadeCall.ToGroup.class::isInstance))
                 || data.services().stream()
-                        .anyMatch(other -> callees.contains(other.service()) && endsFaulty(other, data, histories));
+                        .anyMatch(other -> callees.contains(other.service())
+                                && endsFaulty(other, data, histories, groupInTrouble));
     }
 
     /** Returns the number of requests at the servers that answer, whether or not their callers still wait. */

@@ -266,6 +266,22 @@ class LiveCausesTest {
         assertThat(serving(requests, writes).measures()).containsEntry(Measures.OVERLOADED, overloaded);
     }
 
+    /** The group ends without a majority. The service calls it itself, or through one whose answer it does not need. */
+    @ParameterizedTest
+    @CsvSource({"true, 0", "false, 1"})
+    void lateAnswersAreARecoveryUnlessTheGroupIsNeeded(boolean needed, double recovered) {
+        List.of("n2", "n3").forEach(node -> action(18_000, ControllerAction.What.PAUSED, node, ""));
+        Request[] requests = LongStream.iterate(0, at -> at < 20_000, at -> at + 100)
+                .mapToObj(at -> request(at, at, at + 5_000, Ended.OK, 200))
+                .toArray(Request[]::new);
+        Attempted write = write(10, 10, 20, Outcome.OK);
+        MadeCall toGroup = new MadeCall.ToGroup(0, 0, write);
+        calling("api", List.of(needed ? toGroup : new MadeCall.ToService(0, 0, "db", requests[0])), requests);
+        calling("db", List.of(toGroup), requests[0]);
+
+        assertThat(group(write).measures()).containsEntry(Measures.RECOVERED, recovered);
+    }
+
     /** Returns the trial of a service whose requests have made these calls. */
     private TrialRecord serving(List<Request> requests, List<Attempted> writes) {
         calling(
