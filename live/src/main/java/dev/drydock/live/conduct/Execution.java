@@ -17,11 +17,13 @@ import dev.drydock.live.plan.StorePlan;
 import dev.drydock.live.plan.SystemPart;
 import dev.drydock.live.process.LiveEvent;
 import dev.drydock.live.system.SystemProcess;
+import dev.drydock.protocol.Administration;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.sim.fault.NodeMeans;
 import dev.drydock.sim.node.Membership;
+import dev.drydock.sim.operator.Operator;
 import dev.drydock.sim.operator.OperatorObserver;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -166,7 +168,7 @@ final class Execution {
         LiveNodes liveNodes = new LiveNodes(group, generators.storeClients(), processes, logbook, counting::read);
         group.faults().start(world, liveNodes, logbook);
         LiveOperator operator = new LiveOperator(
-                world, group.agenda(), liveNodes, observer(liveNodes.membership()), clients(group), control);
+                world, group.agenda(), liveNodes, observer(liveNodes), clients(group), control);
         operator.start();
         return operator;
     }
@@ -242,8 +244,16 @@ final class Execution {
     }
 
     /** Records the operator's tasks, and informs the clients of changed members. */
-    private OperatorObserver observer(Membership membership) {
+    private OperatorObserver observer(LiveNodes group) {
+        Membership membership = group.membership();
         return new OperatorObserver() {
+            @Override
+            public void asks(Administration command) {
+                if (Operator.unseats(command, group.leader())) {
+                    logbook.log(What.HANDOVER, "-", "");
+                }
+            }
+
             @Override
             public void asked(String what) {
                 logbook.log(What.ASKED, "-", what);

@@ -304,6 +304,7 @@ final class Replay {
                                 && fault.began().instant() == action.instant())
                         .findFirst()
                         .ifPresent(fault -> ends(now, fault));
+            case HANDOVER -> condition.operates(now, true);
             case ASKED, DONE, REFUSED, GIVEN_UP -> operated(now, action);
             case REMARK -> course.add(now, Kind.REMARK, names.shown(subject), 0, text);
         }
@@ -311,12 +312,12 @@ final class Replay {
 
     private void operated(long now, ControllerAction action) {
         operated = true;
-        condition.operates(now, action.what() == ControllerAction.What.ASKED);
         lastDisturbance = Math.max(lastDisturbance, now);
         course.add(now, Kind.valueOf(action.what().name()), "-", 0, action.text());
         if (action.what() == ControllerAction.What.ASKED) {
             open(now, "operator", "operator: " + action.text(), Disruption.TASK);
         } else {
+            condition.operates(now, false);
             close(now, "operator");
         }
     }

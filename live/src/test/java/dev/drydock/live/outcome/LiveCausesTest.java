@@ -304,6 +304,16 @@ class LiveCausesTest {
         assertThat(group().faults()).map(band -> band.untilNanos() / MILLI).containsExactly(3L, 4L);
     }
 
+    @ParameterizedTest
+    @CsvSource({"ASKED, redirect", "HANDOVER, handover"})
+    void onlyATaskThatUnseatsTheLeaderIsAHandover(ControllerAction.What task, String cause) {
+        action(1_000, task, "-", "a task");
+
+        TrialRecord trial = group(write(2_000, 2_000, 2_020, Outcome.OK, failed(How.REDIRECTED, 1, 2_010, 1)));
+
+        assertThat(trial.causes()).map(count -> count.cause().name()).containsExactly(cause);
+    }
+
     @Test
     void theTimeAfterACrashIsSplitBetweenTheElectionAndTheTimeout() {
         action(1_000, ControllerAction.What.DOWN, "n1", "");

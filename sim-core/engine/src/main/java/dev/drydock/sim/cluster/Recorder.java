@@ -20,11 +20,13 @@ import dev.drydock.sim.node.NodeObserver;
 import dev.drydock.sim.node.Replicas;
 import dev.drydock.sim.node.SimNode;
 import dev.drydock.sim.node.Surroundings;
+import dev.drydock.sim.operator.Operator;
 import dev.drydock.sim.operator.OperatorObserver;
 import dev.drydock.sim.trace.Tracing;
 import dev.drydock.sim.workload.SlowFaults;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.Collectors;
@@ -234,15 +236,7 @@ final class Recorder<S> implements NodeObserver<S>, OperatorObserver {
         if (laggards != null) {
             laggards.asked(command, leader);
         }
-        // A leader that falls during any other change was not asked to go.
-        operates(
-                switch (command) {
-                    case Administration.TransferLeadership transfer -> true;
-                    case Administration.AddMember add -> false;
-                    case Administration.RemoveMember(NodeId member) -> member.number() == leader + 1;
-                    case Administration.ChangeMembers(List<NodeId> members) ->
-                        leader >= 0 && !members.contains(nodes.get(leader));
-                });
+        operates(Operator.unseats(command, leader < 0 ? Optional.empty() : Optional.of(nodes.get(leader))));
     }
 
     @Override

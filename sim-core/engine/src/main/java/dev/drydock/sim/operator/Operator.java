@@ -58,6 +58,17 @@ public abstract class Operator extends Client {
         this.observer = observer;
     }
 
+    /** Returns true if a command asks the leader to go. One that falls during any other change has not handed over. */
+    public static boolean unseats(Administration command, Optional<NodeId> leader) {
+        return switch (command) {
+            case Administration.TransferLeadership transfer -> true;
+            case Administration.AddMember add -> false;
+            case Administration.RemoveMember(NodeId member) -> leader.equals(Optional.of(member));
+            case Administration.ChangeMembers(List<NodeId> members) ->
+                leader.isPresent() && !members.contains(leader.orElseThrow());
+        };
+    }
+
     /** Starts the operator, at time 0 of its world. */
     public final void start() {
         for (int task = 0; task < agenda.size(); task++) {
