@@ -168,7 +168,7 @@ final class Execution {
         LiveNodes liveNodes = new LiveNodes(group, generators.storeClients(), processes, logbook, counting::read);
         group.faults().start(world, liveNodes, logbook);
         LiveOperator operator = new LiveOperator(
-                world, group.agenda(), liveNodes, observer(liveNodes), clients(group), control);
+                world, group.agenda(), liveNodes, observer(liveNodes), clients(group), group.operator(), control);
         operator.start();
         return operator;
     }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -26,6 +27,7 @@ final class LiveNodes implements NodeMeans {
     private final RunLog log;
     private final Runnable readCounters;
     private final Membership membership;
+    private Consumer<Fault.Network> impaired = worse -> {};
 
     /**
      * Finds the means to change the nodes of a group.
@@ -46,6 +48,11 @@ final class LiveNodes implements NodeMeans {
     /** Returns the members as far as the operator knows them. */
     Membership membership() {
         return membership;
+    }
+
+    /** Sets what else is told of the faults of the network. */
+    void onImpair(Consumer<Fault.Network> listener) {
+        impaired = listener;
     }
 
     private static List<String> names(List<NodeId> nodes) {
@@ -189,6 +196,7 @@ final class LiveNodes implements NodeMeans {
 
     @Override
     public void impair(Fault.Network worse) {
+        impaired.accept(worse);
         processes.inParallel(
                 Stream.concat(names(nodes()).stream(), clients.stream()).toList(),
                 name -> commands.set(name, "/control/impair", worse));

@@ -1,7 +1,10 @@
 package dev.drydock.live.conduct;
 
+import dev.drydock.engine.node.ClientReply;
+import dev.drydock.live.load.ClientNetwork;
 import dev.drydock.live.load.NodeReplies;
 import dev.drydock.live.plan.Address;
+import dev.drydock.live.plan.StoreLoadPart;
 import dev.drydock.protocol.Administration;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.NodeId;
@@ -24,6 +27,7 @@ final class LiveOperator extends Operator {
     private final RunWorld world;
     private final List<Address> addresses;
     private final Control control;
+    private final ClientNetwork network;
 
     /**
      * Creates an operator that has not started.
@@ -36,16 +40,24 @@ final class LiveOperator extends Operator {
             LiveNodes group,
             OperatorObserver observer,
             List<Address> addresses,
+            StoreLoadPart.Site site,
             Control control) {
         super(world, agenda, group, group.membership(), observer);
         this.world = world;
         this.addresses = addresses;
         this.control = control;
+        this.network = new ClientNetwork(
+                List.of(site), world, (time, action) -> world.timer(action).arm(time - world.now()));
+        group.onImpair(worse -> network.impair(worse.loss(), worse.reorder(), worse.slower()));
     }
 
     @Override
     protected void send(int node) {
         ClientRequest request = request();
+        network.carry(0, node + 1, false, request.bytes(), () -> post(node, request));
+    }
+
+    private void post(int node, ClientRequest request) {
         control.post(
                 addresses.get(node),
                 "/admin/members",
@@ -59,9 +71,11 @@ final class LiveOperator extends Operator {
     }
 
     private void handle(int node, RequestId id, Reply reply) {
-        if (isAsking(id)) {
-            receive(node, reply);
-        }
+        network.carry(0, node + 1, true, new ClientReply(id, reply).bytes(), () -> {
+            if (isAsking(id)) {
+                receive(node, reply);
+            }
+        });
     }
 
     private static Map<String, Object> json(ClientRequest request) {

@@ -3,6 +3,7 @@ package dev.drydock.live.conduct;
 import dev.drydock.engine.server.ServerMeans;
 import dev.drydock.live.fleet.Installation;
 import dev.drydock.live.plan.RegistryPlan;
+import dev.drydock.live.plan.StoreLoadPart;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.balance.Randomness;
 import dev.drydock.sim.fault.FaultPlan;
@@ -58,6 +59,7 @@ public record RunPlan(
      * @param named maps the name of a node or a place to the numbers of its nodes
      * @param faults of the nodes
      * @param agenda the operator's tasks
+     * @param operator its links to the nodes
      * @param electsFirst true if the load only begins once the nodes have a leader, as it always does with a real system
      * @param learners nodes besides the members that receive the log
      */
@@ -68,6 +70,7 @@ public record RunPlan(
             Function<String, SortedSet<Integer>> named,
             FaultPlan faults,
             Agenda agenda,
+            StoreLoadPart.Site operator,
             boolean electsFirst,
             List<NodeId> learners) {
         public Group {

@@ -1,5 +1,6 @@
 package dev.drydock.live.load;
 
+import dev.drydock.engine.World;
 import dev.drydock.engine.node.ReliableLink;
 import dev.drydock.live.plan.StoreLoadPart;
 import dev.drydock.live.plan.StoreLoadPart.ClientLink;
@@ -12,24 +13,28 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 
 /** The simulated network between clients and nodes, in addition to the real one. Its links act like those between nodes. */
-final class ClientNetwork {
+public final class ClientNetwork {
     /** One direction between a site and a node. */
     private record Way(int site, int node, boolean back) {}
 
     private final List<StoreLoadPart.Site> sites;
-    private final LoadLoop loop;
+    private final World world;
+    private final BiConsumer<Long, Runnable> at;
     private final SplittableRandom random;
     private final Map<Way, Shaper> shapers = new HashMap<>();
     private final Map<Way, Resending> connections = new HashMap<>();
     private Set<Integer> cut = Set.of();
     private Impairment impairment = Impairment.NONE;
 
-    ClientNetwork(List<StoreLoadPart.Site> sites, LoadLoop loop) {
+    /** @param at runs an action at a time of the world */
+    public ClientNetwork(List<StoreLoadPart.Site> sites, World world, BiConsumer<Long, Runnable> at) {
         this.sites = sites;
-        this.loop = loop;
-        this.random = new SplittableRandom(loop.stream("ways").nextLong());
+        this.world = world;
+        this.at = at;
+        this.random = new SplittableRandom(world.stream("ways").nextLong());
     }
 
     /** Drops all messages to and from these nodes from now on. */
@@ -43,7 +48,7 @@ final class ClientNetwork {
     }
 
     /** Replaces the impairment of every link. */
-    void impair(double loss, double reorder, double factor) {
+    public void impair(double loss, double reorder, double factor) {
         if (!(loss >= 0 && loss <= 1) || !(reorder >= 0 && reorder <= 1) || !(factor >= 1 && factor <= 1e6)) {
             throw new IllegalArgumentException("loss and reorder must be from 0 to 1 and slower from 1 to 1000000, not "
                     + loss + ", " + reorder + " and " + factor);
@@ -56,10 +61,10 @@ final class ClientNetwork {
      *
      * @return false if it is lost, or waits for a retransmission
      */
-    boolean carry(int process, int node, boolean back, int bytes, Runnable onArrival) {
+    public boolean carry(int process, int node, boolean back, int bytes, Runnable onArrival) {
         Way way = new Way(process % sites.size(), node, back);
         Shaper shaper = shaper(way);
-        long left = shaper.leaves(loop.now(), bytes);
+        long left = shaper.leaves(world.now(), bytes);
         if (shaper.isConnection() && !cut.contains(node)) {
             return connections.computeIfAbsent(way, Resending::new).send(onArrival, left);
         }
@@ -71,10 +76,10 @@ final class ClientNetwork {
     }
 
     private void arrive(long time, Runnable onArrival) {
-        if (time <= loop.now()) {
+        if (time <= world.now()) {
             onArrival.run();
         } else {
-            loop.at(time, onArrival);
+            at.accept(time, onArrival);
         }
     }
 
@@ -97,7 +102,7 @@ final class ClientNetwork {
 
         @Override
         protected long transmit() {
-            return draw(way, loop.now());
+            return draw(way, world.now());
         }
 
         @Override
@@ -109,7 +114,7 @@ final class ClientNetwork {
 
         @Override
         protected void wakeAt(long time) {
-            loop.at(time, () -> resend(Math.max(time, loop.now())));
+            at.accept(time, () -> resend(Math.max(time, world.now())));
         }
 
         @Override
@@ -126,7 +131,7 @@ final class ClientNetwork {
 
     private Shaper shaper(Way way) {
         return shapers.computeIfAbsent(
-                way, any -> new Shaper(way.back() ? link(way).back() : link(way).there(), random, loop.now()));
+                way, any -> new Shaper(way.back() ? link(way).back() : link(way).there(), random, world.now()));
     }
 
     private ClientLink link(Way way) {

@@ -57,7 +57,7 @@ final class StoreClients {
                 memberLatencies,
                 Collections.max(part.nodes().keySet()),
                 part.patience().giveUpNanos());
-        this.network = new ClientNetwork(part.sites(), loop);
+        this.network = new ClientNetwork(part.sites(), loop, loop::at);
         part.system()
                 .ifPresent(plan ->
                         part.nodes().forEach((number, node) -> system.put(number, SystemCalls.to(plan, node, loop))));

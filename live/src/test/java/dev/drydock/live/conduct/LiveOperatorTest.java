@@ -7,6 +7,8 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.drydock.live.http.Draws;
 import dev.drydock.live.plan.Address;
+import dev.drydock.live.plan.StoreLoadPart.ClientLink;
+import dev.drydock.live.plan.StoreLoadPart.Site;
 import dev.drydock.live.service.HangGuard;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.record.TimelineEvent.Kind;
@@ -25,6 +27,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -106,8 +110,9 @@ class LiveOperatorTest {
                 new RandomStreams(1)::stream);
         LiveNodes group = nodes.start();
         RunWorld world = new RunWorld(System.nanoTime(), name -> new Draws(1));
+        Site site = new Site(new TreeMap<>(Map.of(1, ClientLink.BARE, 2, ClientLink.BARE)));
         LiveOperator operator =
-                new LiveOperator(world, agenda, group, new Notes(), List.of(first, second), nodes.ports.control);
+                new LiveOperator(world, agenda, group, new Notes(), List.of(first, second), site, nodes.ports.control);
 
         operator.start();
         // The world runs only as far as the next step needs, so no attempt times out, however late its answer is.

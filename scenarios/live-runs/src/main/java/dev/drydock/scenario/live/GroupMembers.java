@@ -57,6 +57,7 @@ final class GroupMembers {
                 spec.group()::named,
                 new FaultPlan(spec.faults(), spec.measure().durationNanos(), streams::stream),
                 new Agenda(spec.operator(), spec.measure().durationNanos(), streams::stream),
+                StoreLoadPlan.site(spec, spec.group().places().getFirst(), false),
                 spec.measure().startsRunning() && spec.group().protocol().electsLeader(),
                 spec.group().protocol().learners());
     }

@@ -20,7 +20,6 @@ import dev.drydock.sim.workload.Contact;
 import dev.drydock.sim.workload.LoadScript;
 import dev.drydock.sim.workload.Operations;
 import dev.drydock.sim.workload.WorkloadSpec;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -96,31 +95,32 @@ final class StoreLoadPlan {
     }
 
     private List<StoreLoadPart.Site> sites(List<Place> places) {
-        ClientSpec clients = workload.clients();
-        List<Place> nodes = spec.group().places();
-
-        Endpoints endpoints = new Endpoints(nodes, places, clients.oneWay());
         // Where the real network stands in for the scenario's, it does so for clients too. Short delays are busy waits.
         boolean direct = store.isPresent()
                 && !RealNodes.needsProxies(spec)
-                && clients.oneWay().isEmpty();
-        List<StoreLoadPart.Site> sites = new ArrayList<>();
-        for (int site = 0; site < places.size(); site++) {
-            SortedMap<Integer, ClientLink> links = new TreeMap<>();
-            for (int node = 0; node < nodes.size(); node++) {
-                Endpoints.Way there = endpoints.way(nodes.size() + site, node, spec.network());
-                Endpoints.Way back = endpoints.way(node, nodes.size() + site, spec.network());
-                links.put(
-                        node + 1,
-                        direct
-                                ? ClientLink.BARE
-                                : new ClientLink(
-                                        Quantiles.link(there, spec.network(), 0),
-                                        Quantiles.link(back, spec.network(), 0)));
-            }
-            sites.add(new StoreLoadPart.Site(links));
+                && workload.clients().oneWay().isEmpty();
+        return places.stream().map(place -> site(spec, place, direct)).toList();
+    }
+
+    /** Returns the links of a client or the operator at a place. Direct ones add nothing to the real network. */
+    static StoreLoadPart.Site site(ClusterSpec spec, Place place, boolean direct) {
+        List<Place> nodes = spec.group().places();
+        Endpoints endpoints = new Endpoints(
+                nodes,
+                List.of(place),
+                spec.workload().flatMap(load -> load.clients().oneWay()));
+        SortedMap<Integer, ClientLink> links = new TreeMap<>();
+        for (int node = 0; node < nodes.size(); node++) {
+            Endpoints.Way there = endpoints.way(nodes.size(), node, spec.network());
+            Endpoints.Way back = endpoints.way(node, nodes.size(), spec.network());
+            links.put(
+                    node + 1,
+                    direct
+                            ? ClientLink.BARE
+                            : new ClientLink(
+                                    Quantiles.link(there, spec.network(), 0), Quantiles.link(back, spec.network(), 0)));
         }
-        return sites;
+        return new StoreLoadPart.Site(links);
     }
 
     private StoreLoadPart.Contact contact() {

@@ -268,6 +268,20 @@ class VerdictTwinsTest {
                 """, Verdict.Status.HELD);
     }
 
+    /** The request, the round among the nodes and the answer take 4 times 400 ms. */
+    @Test
+    @Tag("long")
+    void theOperatorIsAnOrdinaryClient() {
+        assertTwins("""
+                duration: 8s
+                measure: { warmup: 0s, start: running }
+                network: { latency: 200ms }
+                nodes: { group: { protocol: raft, count: 3, leader: n1 }, raft: { electionTimeout: 5s..6s } }
+                faults: [{ at: 2s, network: { slower: 2 } }]
+                operator: [{ at: 5s, transfer: n1, giveUp: 1.5s }]
+                """, Verdict.Status.BROKEN);
+    }
+
     /** Only live runs have this check. */
     @ParameterizedTest
     @CsvSource({"false, HELD, HELD", "true, BROKEN, UNDECIDED"})
