@@ -17,7 +17,7 @@ public final class NodeReplies {
     private NodeReplies() {}
 
     /**
-     * Returns the reply in an answer; empty if it is invalid, which counts as no answer.
+     * Returns the reply in an answer; empty if it is invalid or the node has halted, which count as no answer.
      *
      * @param status of HTTP
      * @param result reads the result from the body of a successful request
@@ -32,7 +32,11 @@ public final class NodeReplies {
                 case 421 ->
                     json.isObject() ? Optional.of(new Reply.NotLeader(node(json.path("leader")))) : Optional.empty();
                 case 502 -> json.path("unknown").stringValueOpt().map(Reply::unknown);
-                case 503 -> json.path("refused").stringValueOpt().map(Reply.Refused::new);
+                case 503 ->
+                    json.path("refused")
+                            .stringValueOpt()
+                            .filter(any -> !json.has("halted"))
+                            .map(Reply.Refused::new);
                 default -> Optional.empty();
             };
         } catch (JacksonException e) {

@@ -2,6 +2,7 @@ package dev.drydock.live.node;
 
 import dev.drydock.live.http.JsonText;
 import dev.drydock.live.node.PendingRequest.Outcome;
+import dev.drydock.live.plan.Plans;
 import dev.drydock.protocol.Administration;
 import dev.drydock.protocol.KeyValueResult;
 import dev.drydock.protocol.NodeId;
@@ -41,6 +42,14 @@ record ClientAnswer(int status, byte[] body, Outcome outcome) {
             case Reply.Refused(String reason) ->
                 new ClientAnswer(503, JsonText.member("refused", reason), Outcome.REFUSED);
         };
+    }
+
+    /** Returns the refusal of a halted node. It is marked, because a run's own clients must not take it for a sign of life. */
+    static ClientAnswer halted(String reason) {
+        byte[] body = Plans.json()
+                .writeValueAsBytes(
+                        Plans.json().createObjectNode().put("refused", reason).put("halted", true));
+        return new ClientAnswer(503, body, Outcome.REFUSED);
     }
 
     /** Returns an answer for a request that may or may not take effect. */

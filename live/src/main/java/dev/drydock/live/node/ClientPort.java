@@ -126,6 +126,11 @@ final class ClientPort implements AutoCloseable {
             send(ClientAnswer.unknown(why));
         }
 
+        @Override
+        void refusedAsHalted(String reason) {
+            send(ClientAnswer.halted(reason));
+        }
+
         private void send(ClientAnswer answer) {
             loop.execute(() -> {
                 handler.ended(kind, answer.outcome());

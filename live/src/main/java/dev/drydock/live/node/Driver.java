@@ -108,8 +108,7 @@ final class Driver<S, M extends Message> {
     /** Handles a client's request. */
     void request(PendingRequest pending) {
         if (halted != null) {
-            // A refusal would be a sign of life, which a node that is down does not give.
-            pending.giveUp("the node halted: " + halted);
+            pending.refuseAsHalted("the node halted: " + halted);
         } else if (!running) {
             pending.answer(new Reply.Refused("the run has not started yet"));
         } else if (!components.requests().admit(pending)) {

@@ -49,6 +49,12 @@ abstract class PendingRequest {
         givenUp(why);
     }
 
+    /** Refuses the request for a node that has stopped for good. */
+    final void refuseAsHalted(String reason) {
+        ended = true;
+        refusedAsHalted(reason);
+    }
+
     /** Returns true if the request has ended. For the loop only. */
     final boolean ended() {
         return ended;
@@ -57,4 +63,8 @@ abstract class PendingRequest {
     abstract void answered(Reply reply);
 
     abstract void givenUp(String why);
+
+    void refusedAsHalted(String reason) {
+        answered(new Reply.Refused(reason));
+    }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.live.load.NodeReplies;
 import dev.drydock.protocol.Reply;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -20,5 +21,14 @@ class ClientAnswerTest {
     @Test
     void thatOfTheNodeStillCountsAsNoAnswerSoThatTheClientResends() {
         assertThat(heard(ClientAnswer.unknown("it took too long"))).isEmpty();
+    }
+
+    @Test
+    void aHaltedNodeRefusesButIsNoSignOfLife() {
+        ClientAnswer answer = ClientAnswer.halted("its disk is full");
+
+        assertThat(answer.status()).isEqualTo(503);
+        assertThat(answer.body()).asString(StandardCharsets.UTF_8).contains("\"refused\":\"its disk is full\"");
+        assertThat(heard(answer)).isEmpty();
     }
 }

@@ -157,12 +157,12 @@ class GroupTest {
                     group.put(2, 1, "other", "v");
                     return false;
                 }
-                assertThat(status).isEqualTo(504);
+                assertThat(status).isIn(503, 504);
                 return true;
             });
             NodeProcessGroup.await(
                     "it says so", () -> group.status(leader).path("halted").isString());
-            assertThat(group.ask(leader, "/kv/get", "{\"key\":\"k\"}").status()).isEqualTo(504);
+            assertThat(group.ask(leader, "/kv/get", "{\"key\":\"k\"}").status()).isEqualTo(503);
             group.awaitEvents(leader, LiveEvent.What.HALTED, 1);
             group.put(1, 2, "k", "after");
             assertThat(group.get("k")).isEqualTo("after");
