@@ -32,7 +32,7 @@ public final class OldBytes {
     public static double nearest(double saved, double now, boolean mean, List<ProcessTurn> turns) {
         List<ProcessTurn> measured =
                 turns.stream().filter(turn -> !turn.warmup()).toList();
-        double each = SLOWER * ProcessTurn.mean(measured, turn -> turn.threads() / (double) turn.operations());
+        double each = SLOWER * ProcessTurn.mean(measured, turn -> turn.threads() / turn.operations());
         double share = each < 1 ? each : 1;
         boolean sampled = measured.stream()
                 .flatMap(turn -> turn.parts().keySet().stream())

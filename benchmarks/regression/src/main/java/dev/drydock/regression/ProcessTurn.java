@@ -9,7 +9,7 @@ import java.util.function.ToDoubleFunction;
  *
  * @param side index of the build that ran
  * @param warmup whether the turn belongs to the warm-up
- * @param operations number of operations
+ * @param operations number of operations; a turn may end in the middle of one that is a batch
  * @param cpuNanos processor time of an operation, summed over the benchmark's threads
  * @param wallNanos time of an operation as reported by JMH; throughput is inverted
  * @param queuedNanos time of an operation in which threads were ready but waited for a processor; NaN if unknown
@@ -23,7 +23,7 @@ import java.util.function.ToDoubleFunction;
 public record ProcessTurn(
         int side,
         boolean warmup,
-        long operations,
+        double operations,
         double cpuNanos,
         double wallNanos,
         double queuedNanos,
@@ -53,22 +53,22 @@ public record ProcessTurn(
         double sum = 0;
         double operations = 0;
         for (ProcessTurn turn : turns) {
-            sum += ofOperation.applyAsDouble(turn) * (double) turn.operations;
-            operations += (double) turn.operations;
+            sum += ofOperation.applyAsDouble(turn) * turn.operations;
+            operations += turn.operations;
         }
         return sum / operations;
     }
 
     /** Returns the time of all its operations. */
     public double seconds() {
-        return wallNanos * (double) operations / 1e9;
+        return wallNanos * operations / 1e9;
     }
 
     /** Creates a turn of a benchmark that has one thread, only its score, and no fixtures for each invocation. */
     public ProcessTurn(
             int side,
             boolean warmup,
-            long operations,
+            double operations,
             double cpuNanos,
             double wallNanos,
             double queuedNanos,
@@ -81,7 +81,7 @@ public record ProcessTurn(
     public ProcessTurn(
             int side,
             boolean warmup,
-            long operations,
+            double operations,
             double cpuNanos,
             double wallNanos,
             double bytes,

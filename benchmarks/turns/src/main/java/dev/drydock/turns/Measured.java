@@ -6,7 +6,7 @@ import java.util.Map;
 /** Measurements of a process in one turn. */
 public final class Measured {
     final boolean warmup;
-    final long operations;
+    final double operations;
     final double cpuNanos;
     final double wallNanos;
     final double queuedNanos;
@@ -50,7 +50,7 @@ public final class Measured {
      */
     public Measured(
             boolean warmup,
-            long operations,
+            double operations,
             double cpuNanos,
             double wallNanos,
             double queuedNanos,

@@ -14,23 +14,22 @@ final class OwnCounts {
 
     private OwnCounts() {}
 
-    static Map<String, Double> of(BenchmarkParams benchmark, IterationResult result) {
+    static Map<String, Double> of(BenchmarkParams benchmark, IterationResult result, Operations operations) {
         Map<String, Double> counts = new HashMap<>();
-        long operations = result.getMetadata().getAllOps();
         Result<?> primary = result.getPrimaryResult();
         for (Result<?> secondary : result.getSecondaryResults().values()) {
             String name = secondary.getLabel();
             if (secondary instanceof ScalarResult) {
                 // Results of profilers have other units.
                 if (secondary.getScoreUnit().equals("#")) {
-                    counts.put(name, secondary.getScore() / operations);
+                    counts.put(name, operations.ofEach(secondary.getScore()));
                 }
             } else if (secondary.getClass() == primary.getClass()
                     && !benchmark.getThreadGroupLabels().contains(name)) {
                 double ratio = benchmark.getMode() == Mode.Throughput
                         ? secondary.getScore() / primary.getScore()
                         : primary.getScore() / secondary.getScore();
-                counts.put(name, whole(ratio * result.getMetadata().getMeasuredOps()) / operations);
+                counts.put(name, operations.ofEach(whole(ratio * operations.measured)));
             }
         }
         return counts;

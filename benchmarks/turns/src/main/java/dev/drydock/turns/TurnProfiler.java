@@ -10,7 +10,6 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.profile.InternalProfiler;
 import org.openjdk.jmh.results.IterationResult;
-import org.openjdk.jmh.results.IterationResultMetaData;
 import org.openjdk.jmh.results.ScalarResult;
 import org.openjdk.jmh.runner.IterationType;
 import org.openjdk.jmh.runner.options.TimeValue;
@@ -63,6 +62,7 @@ public final class TurnProfiler implements InternalProfiler {
         OwnIterations.beginTurn(iterationNanos, left <= 1);
         Fixtures.reset(benchmark.getThreads());
         LoopBytes.TOTAL.reset();
+        Operations.reset();
         faultsBefore = PageFaults.count();
         queue.start();
         costs.start();
@@ -86,19 +86,19 @@ public final class TurnProfiler implements InternalProfiler {
         queue.stop();
         OwnIterations.endsNow(); // No thread has asked if there is no teardown.
         long faults = PageFaults.count() - faultsBefore;
-        long operations = result.getMetadata().getAllOps();
-        if (result.getRawPrimaryResults().isEmpty() || operations == 0) {
+        Operations operations = new Operations(result.getMetadata(), iteration.getBatchSize());
+        if (result.getRawPrimaryResults().isEmpty() || operations.all == 0) {
             return Collections.emptyList(); // The benchmark failed, which JMH reports next.
         }
         boolean warmup = iteration.getType() == IterationType.WARMUP;
         Measured turn = new Measured(
                 warmup,
-                result.getMetadata().getMeasuredOps(),
-                (double) (costs.cpuNanos - Fixtures.CPU_NANOS.sum()) / operations,
+                operations.measured,
+                operations.ofEach((double) (costs.cpuNanos - Fixtures.CPU_NANOS.sum())),
                 PartTimes.nanos(benchmark, result.getPrimaryResult().getScore()),
-                Math.max(0, queue.nanos - (double) Fixtures.QUEUED_NANOS.sum()) / operations,
-                bytes(result.getMetadata()),
-                OwnCounts.of(benchmark, result));
+                operations.ofEach(Math.max(0, queue.nanos - (double) Fixtures.QUEUED_NANOS.sum())),
+                bytes(operations),
+                OwnCounts.of(benchmark, result, operations));
         turn.pageFaults = faults;
         turn.threads = benchmark.getThreads();
         turn.withFixtures = Fixtures.perInvocation;
@@ -115,9 +115,8 @@ public final class TurnProfiler implements InternalProfiler {
     }
 
     /** Bytes of an operation. Other threads also work for the operations with which workers wait for each other. */
-    private double bytes(IterationResultMetaData done) {
-        double ofOthers = Math.max(0, costs.bytes - Fixtures.BYTES.sum()) / (double) done.getAllOps();
-        long measured = done.getMeasuredOps();
-        return measured == 0 ? Double.NaN : (double) LoopBytes.TOTAL.sum() / (double) measured + ofOthers;
+    private double bytes(Operations operations) {
+        double ofOthers = operations.ofEach(Math.max(0, costs.bytes - Fixtures.BYTES.sum()));
+        return operations.ofEachMeasured((double) LoopBytes.TOTAL.sum()) + ofOthers;
     }
 }

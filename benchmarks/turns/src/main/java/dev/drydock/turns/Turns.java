@@ -77,7 +77,7 @@ public final class Turns implements Closeable {
         List<String> words = new ArrayList<>(List.of(
                 "done",
                 Boolean.toString(measured.warmup),
-                Long.toString(measured.operations),
+                Double.toString(measured.operations),
                 Double.toString(measured.cpuNanos),
                 Double.toString(measured.wallNanos),
                 Double.toString(measured.queuedNanos),

@@ -5,6 +5,7 @@ import static dev.drydock.regression.turns.GeneratedClasses.VERSION_AT;
 import dev.drydock.regression.Build;
 import dev.drydock.turns.Fixtures;
 import dev.drydock.turns.LoopBytes;
+import dev.drydock.turns.Operations;
 import dev.drydock.turns.OwnIterations;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,8 +33,8 @@ import org.objectweb.asm.Opcodes;
 /**
  * Copies a class that JMH generated for a benchmark, with calls of {@link Fixtures} around those of {@code @Setup} and
  * {@code @TearDown} methods. JMH has no hook for that, and its profilers see a whole iteration. Fixtures of an iteration
- * are called through a {@link FixtureGate}. The measured loop is marked for {@link LoopBytes}. The code that JMH times
- * is not changed.
+ * are called through a {@link FixtureGate}. The measured loop is marked for {@link LoopBytes}, and {@link Operations}
+ * counts its operations. The code that JMH times is not changed.
  */
 final class FixtureMarks {
     private static final List<String> ANNOTATIONS =
@@ -47,6 +48,11 @@ final class FixtureMarks {
 
     /** The class in which that loop stores sampled times. It allocates tens of kilobytes in a turn. */
     private static final String SAMPLES = "org/openjdk/jmh/util/SampleBuffer";
+
+    private static final String RESULTS = "org/openjdk/jmh/results/RawResults";
+
+    /** The fields of that class that JMH rounds down, and the methods of {@link Operations} that do so instead. */
+    private static final List<String> OPERATIONS = List.of("allOps", "measuredOps");
 
     /** Arguments of a fixture that are only valid during one of JMH's iterations. */
     private static final List<String> OF_A_TURN =
@@ -199,6 +205,23 @@ final class FixtureMarks {
             return new MethodVisitor(api, super.visitMethod(access, name, descriptor, signature, thrown)) {
                 // For each method of a group, JMH gets the states, sets them up, measures, and tears them down.
                 private boolean teardown;
+
+                private String lastField = "";
+
+                @Override
+                public void visitFieldInsn(int opcode, String owner, String field, String type) {
+                    lastField = owner.equals(RESULTS) ? field : "";
+                    super.visitFieldInsn(opcode, owner, field, type);
+                }
+
+                @Override
+                public void visitInsn(int opcode) {
+                    if (opcode == Opcodes.D2L && OPERATIONS.contains(lastField)) {
+                        FixtureGate.call(mv, Operations.class, lastField, "(D)J");
+                    } else {
+                        super.visitInsn(opcode);
+                    }
+                }
 
                 @Override
                 public void visitMethodInsn(int opcode, String owner, String method, String type, boolean isInterface) {

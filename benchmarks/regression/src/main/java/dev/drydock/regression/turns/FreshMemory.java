@@ -41,7 +41,7 @@ final class FreshMemory {
         for (ProcessTurn turn : turns) {
             if (turn.side() == side && !turn.warmup()) {
                 fresh += (double) turn.pageFaults() * PAGE_BYTES;
-                allocated += turn.bytes() * (double) turn.operations();
+                allocated += turn.bytes() * turn.operations();
             }
         }
         return Math.min(fresh, allocated) >= MANY_BYTES && fresh >= SHARE * allocated;

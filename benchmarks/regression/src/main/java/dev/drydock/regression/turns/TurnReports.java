@@ -31,7 +31,7 @@ final class TurnReports {
         return new ProcessTurn(
                 side,
                 Boolean.parseBoolean(words.get(1)),
-                Long.parseLong(words.get(2)),
+                Double.parseDouble(words.get(2)),
                 Double.parseDouble(words.get(3)),
                 Double.parseDouble(words.get(4)),
                 Double.parseDouble(words.get(5)),

@@ -8,6 +8,7 @@ import dev.drydock.regression.ProcessTurn;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real JMH. Operations are so slow that a single byte of JMH in a turn would show. An array has a header of 16 bytes. */
 @Timeout(600)
@@ -35,6 +37,13 @@ class LoopBytesTest {
                 @TearDown(Level.Invocation) public void close() { kept = new byte[3_000]; }
             }
             @Benchmark public Object prepared(Prepared state) throws Exception { return array(); }
+            @State(Scope.Thread) @AuxCounters(AuxCounters.Type.EVENTS) public static class Events { public long events; }
+            @State(Scope.Thread) @AuxCounters public static class Calls { public long calls; }
+            @Benchmark public Object counted(Events one, Calls other) throws Exception {
+                one.events += 3;
+                other.calls++;
+                return array();
+            }
             @State(Scope.Benchmark) public static class Helper {
                 volatile Object kept;
                 volatile boolean asked;
@@ -71,11 +80,13 @@ class LoopBytesTest {
             24   | prepared -bm all -t 4
             24   | array -t 2 -jvmArgs -Djmh.executor=FJP
             1040 | helped
+            48   | array -bm all -bs 2 -wbs 2
+            2400 | array -bm thrpt,avgt -bs 100 -wbs 100
+            2400 | prepared -t 2 -bs 100 -wbs 100
+            12   | array -bm all -opi 4 -bs 2 -wbs 2
             """)
     void bytesAreThoseOfTheBenchmarkAlone(double bytes, String words) {
-        JmhCommand command =
-                new JmhCommand(BenchmarkJava.own(), List.of((words + " -wi 1 -w 5ms -i 3 -r 5ms").split(" ")));
-        try (JmhRace race = JmhRace.start(List.of(Side.of(build)), command, folder.resolve("log"), new Random(1))) {
+        try (JmhRace race = start(words)) {
             for (Benchmark benchmark : race.benchmarks()) {
                 List<Double> turns =
                         race.round(benchmark).stream().map(ProcessTurn::bytes).toList();
@@ -84,5 +95,25 @@ class LoopBytesTest {
                 assertThat(turns).as(benchmark.mode()).contains(bytes).allMatch(each -> each >= bytes);
             }
         }
+    }
+
+    /** A turn has time for a few calls, so it ends in the middle of a batch. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 49})
+    void countersAreThoseOfAWholeBatch(int batch) {
+        try (JmhRace race = start("counted -bm thrpt,avgt -bs " + batch + " -wbs " + batch)) {
+            for (Benchmark benchmark : race.benchmarks()) {
+                assertThat(race.round(benchmark))
+                        .extracting(ProcessTurn::counts)
+                        .hasSize(4)
+                        .containsOnly(Map.of("events", 3.0 * batch, "calls", 1.0 * batch));
+            }
+        }
+    }
+
+    private static JmhRace start(String words) {
+        JmhCommand command =
+                new JmhCommand(BenchmarkJava.own(), List.of((words + " -wi 1 -w 5ms -i 3 -r 5ms").split(" ")));
+        return JmhRace.start(List.of(Side.of(build)), command, folder.resolve("log"), new Random(1));
     }
 }
