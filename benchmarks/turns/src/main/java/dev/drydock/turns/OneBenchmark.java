@@ -94,6 +94,12 @@ final class OneBenchmark extends OptionsBuilder {
         return Collections.emptyList();
     }
 
+    /** Returns none, because their turns would pass for those of this benchmark. */
+    @Override
+    public List<String> getWarmupIncludes() {
+        return Collections.emptyList();
+    }
+
     /** Returns no file, because results are written after all forks have run. */
     @Override
     public Optional<String> getResult() {

@@ -79,6 +79,7 @@ class LoopBytesTest {
             24   | prepared -bm all
             24   | prepared -bm all -t 4
             24   | array -t 2 -jvmArgs -Djmh.executor=FJP
+            24   | array -wmb nothing
             1040 | helped
             48   | array -bm all -bs 2 -wbs 2
             2400 | array -bm thrpt,avgt -bs 100 -wbs 100
