@@ -56,6 +56,12 @@ final class BenchCounts {
 
     private static final String[] FIXED = {"f", "wi", "w", "i", "r"};
 
+    /** Flags for lists, for JMH's own results and for further warm-ups. */
+    private static final String[] WITHOUT_EFFECT = {"l", "lp", "lprof", "lrf", "rf", "rff", "wf", "wmb"};
+
+    private static final String[] NOT_PASSED =
+            Stream.of(FIXED, WITHOUT_EFFECT).flatMap(Stream::of).toArray(String[]::new);
+
     private static final ScenarioPlan ONE_RUN =
             new ScenarioPlan(1, 1, Duration.ZERO, Duration.ofHours(1), Duration.ofHours(1));
 
@@ -124,6 +130,9 @@ final class BenchCounts {
         Stream.concat(Stream.of(FIXED), isWholeFile() ? Stream.of("p") : Stream.empty())
                 .filter(flags::has)
                 .forEach(flag -> text.note("warning: --counts overrides -" + flag));
+        Stream.of(WITHOUT_EFFECT)
+                .filter(flags::has)
+                .forEach(flag -> text.note("warning: -" + flag + " has no effect with --counts"));
         List<MeasuredScenario> scenarios = scenarios();
         List<String> patterns = patterns();
         boolean hasMethods = !patterns.isEmpty() || (flags.patterns().isEmpty() && !isWholeFile());
@@ -251,7 +260,7 @@ final class BenchCounts {
             return List.of();
         }
         Function<List<String>, JmhRace> start = length -> {
-            List<String> words = Stream.of(length, flags.without(FIXED), List.of("--"), patterns)
+            List<String> words = Stream.of(length, flags.without(NOT_PASSED), List.of("--"), patterns)
                     .flatMap(List::stream)
                     .toList();
             JmhCommand command = new JmhCommand(java, words, params(hasValuesOfFile() ? methods : List.of()));

@@ -8,6 +8,8 @@ import dev.drydock.regression.counts.CountFinding;
 import dev.drydock.regression.counts.Counted;
 import dev.drydock.regression.counts.Counts;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +20,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BenchCountsTest {
     @Test
@@ -96,6 +100,23 @@ class BenchCountsTest {
         assertThat(accepting.removed(now)).isEqualTo(all);
         assertThat(accepting.removed(now.subList(0, 1))).containsExactly(all.getFirst());
         assertThat(accepting.removed(List.of(all.getFirst().benchmark()))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-f", "-i", "-r", "-w", "-wi", "-p", "-l", "-lp", "-rf", "-rff", "-wf", "-wmb"})
+    void aFlagThatIsNotFollowedIsNamed(String flag, @TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("counts.json"), """
+                {"jdk": 25, "counts": [{"scenario": "removed.yaml", "counts": {"events": 1}}]}
+                """);
+        BenchFlags flags = new BenchFlags();
+        flags.add(flag, () -> Optional.of("1"));
+        StringWriter err = new StringWriter();
+        BenchCountsText text =
+                new BenchCountsText(new PrintWriter(new StringWriter()), new PrintWriter(err), List.of());
+
+        new BenchCounts(file, false, flags, null, null, text).run();
+
+        assertThat(err.toString().split("\\s")).contains("warning:", flag);
     }
 
     private static List<Boolean> wanted(Path file, boolean accept, BenchFlags flags) {
