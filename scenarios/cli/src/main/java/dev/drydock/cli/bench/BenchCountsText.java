@@ -109,15 +109,27 @@ final class BenchCountsText {
         return values.isEmpty() ? "no exact counts" : String.join(", ", values);
     }
 
-    /** Returns the counts that a finding leaves out in silence. */
-    private static Stream<String> varying(CountFinding finding) {
+    /** Returns the counts that the file has for a finding, or would have once it is accepted. */
+    private static Stream<Counts> guarded(CountFinding finding) {
         return switch (finding) {
-            case Same same -> same.before().varying().stream();
-            case New fresh -> fresh.now().varying().stream();
-            case Changed changed ->
-                changed.now().varying().stream().filter(name -> !changed.names().contains(name));
+            case Same same -> Stream.of(same.before());
+            case New fresh -> Stream.of(fresh.now());
+            case Changed changed -> Stream.of(changed.now());
             default -> Stream.empty();
         };
+    }
+
+    /** Returns the counts that a finding leaves out in silence. */
+    private static Stream<String> varying(CountFinding finding) {
+        return guarded(finding)
+                .flatMap(counts -> counts.varying().stream())
+                .filter(name ->
+                        !(finding instanceof Changed changed && changed.names().contains(name)));
+    }
+
+    private static boolean lacksBytes(Counts counts) {
+        return !counts.exact().containsKey(AllocatedBytes.NAME)
+                && !counts.varying().contains(AllocatedBytes.NAME);
     }
 
     /**
@@ -156,6 +168,14 @@ final class BenchCountsText {
                 .toList();
         if (!varying.isEmpty()) {
             out.println("Counts that vary are not checked: " + ListText.first(varying, EXAMPLES, ", "));
+        }
+        List<String> uncounted = findings.stream()
+                .filter(finding -> guarded(finding).anyMatch(BenchCountsText::lacksBytes))
+                .map(finding -> labels.of(finding.benchmark()))
+                .toList();
+        if (!otherJdk && !uncounted.isEmpty()) {
+            out.println("Bytes are not checked if other threads work for a fixture, or end on a Java before 21: "
+                    + ListText.first(uncounted, EXAMPLES, ", "));
         }
         if (otherJdk) {
             out.println("Allocated bytes were not checked, because the file has those of JDK " + jdk

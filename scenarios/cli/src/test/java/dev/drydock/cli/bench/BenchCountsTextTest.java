@@ -45,6 +45,26 @@ class BenchCountsTextTest {
     }
 
     @Test
+    void bytesAreEitherCheckedOrNamed() {
+        Counts exact = new Counts(new TreeMap<>(Map.of("bytes", 8.0)), new TreeSet<>());
+        Counts varying = new Counts(new TreeMap<>(Map.of("events", 7.0)), new TreeSet<>(List.of("bytes")));
+        Counts uncounted = new Counts(varying.exact(), new TreeSet<>());
+        for (Counts counts : List.of(exact, varying, uncounted)) {
+            for (CountFinding finding : List.of(
+                    new CountFinding.Same(STEP, counts),
+                    new CountFinding.New(STEP, counts),
+                    new CountFinding.Changed(STEP, counts, counts, new TreeSet<>(List.of("events"))))) {
+                out.getBuffer().setLength(0);
+                summary(25, finding);
+
+                assertThat(out.toString().lines().filter(line -> line.matches(".*not checked.*A.step")))
+                        .as("%s", finding)
+                        .hasSize(counts.equals(exact) ? 0 : 1);
+            }
+        }
+    }
+
+    @Test
     void whatWasLeftOutIsCounted() {
         assertThat(summary(21, SAME, UNCHECKED)).isEqualTo(Exit.OK);
         assertThat(out.toString()).startsWith("1 benchmark matches c.json in all but bytes, 1 not checked");
