@@ -117,7 +117,7 @@ final class BenchText {
                                     || !compared.changed().isEmpty()
                                     || !compared.reasons().isEmpty()
                             ? ""
-                            : "; identical counts");
+                            : "; no difference in counts");
         }
         return decidingPart(result)
                 .map(name -> part(compared, name))
