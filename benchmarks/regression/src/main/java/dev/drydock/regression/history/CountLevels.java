@@ -54,6 +54,11 @@ final class CountLevels implements Levels {
             return count.after();
         }
 
+        Level plus(double more) {
+            Point moved = new Point(point.build(), point.at(), point.value() + more);
+            return new Level(reference, moved, count, tolerance, jdk, index, baseline, few);
+        }
+
         /** Returns true if its own comparison has found a change. */
         boolean hasChanged() {
             return !count.chance() && CountSteps.isStep(count.before(), count.after(), tolerance);
@@ -205,12 +210,23 @@ final class CountLevels implements Levels {
         if (CountSteps.isStep(0, Math.min(Math.min(drawn, before), Math.abs(drawn - before)), tolerance)) {
             value = drawn * count.after() / before;
         }
+        if (value < 0 && count.after() >= 0 && CountSteps.isStep(0, value, tolerance)) {
+            // The scale has no room for this fall, so it moves to today's environment.
+            lift(old.reference, before - drawn);
+            drawn = before;
+            value = count.after();
+        }
         if (count.chance()) {
             // The count may be anywhere between those of the two builds, so the curve moves no further than it must.
             value = Math.clamp(scale.getLast().point.value(), Math.min(drawn, value), Math.max(drawn, value));
         }
         Point point = new Point(result.newBuild, result.at, Math.max(Math.min(0, count.after()), value));
         add(new Level(old.reference, point, count, tolerance, result.jdk, scale.size(), old.index, result.few));
+    }
+
+    private void lift(String reference, double by) {
+        scales.get(reference).replaceAll(level -> level.plus(by));
+        levels.replaceAll((build, level) -> level.reference.equals(reference) ? level.plus(by) : level);
     }
 
     /** Adds a point. Its build stays on its first scale. */

@@ -316,6 +316,25 @@ class ResultHistoryTest {
         assertThat(only(history()).steps()).containsExactly(new Step(2, 0, 500));
     }
 
+    /** Releases before 0.6.0 saved 0 for the few bytes of a slow operation. */
+    @Test
+    void changesStayStepsWhenABaselineLeavesZero() throws Exception {
+        for (int bytes : new int[] {0, 24, 88, 120}) {
+            for (boolean chain : new boolean[] {false, true}) {
+                lines.clear();
+                count("v1", "c1", "bytes", 0, 0);
+                count(chain ? "c1" : "v1", "c2", "bytes", 96, 96);
+                count(chain ? "c2" : "v1", "c3", "bytes", 96, bytes);
+                count(chain ? "c3" : "v1", "c4", "bytes", chain ? bytes : 96, 96);
+
+                assertThat(only(history()).steps())
+                        .as("%d, chain: %s", bytes, chain)
+                        .extracting(step -> List.of(step.at(), Long.signum(Math.round(step.after() - step.before()))))
+                        .containsExactly(List.of(3, Long.signum(bytes - 96)), List.of(4, Long.signum(96 - bytes)));
+            }
+        }
+    }
+
     @Test
     void anUnclearChangeStaysInAChainButIsNoStepIfItMayBeChance() throws Exception {
         for (double low : new double[] {0.01, -0.05}) {
