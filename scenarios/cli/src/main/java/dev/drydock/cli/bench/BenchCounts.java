@@ -133,6 +133,9 @@ final class BenchCounts {
         Stream.of(WITHOUT_EFFECT)
                 .filter(flags::has)
                 .forEach(flag -> text.note("warning: -" + flag + " has no effect with --counts"));
+        if (flags.has("e") && isWholeFile() && accepted.all().stream().anyMatch(Counted::isScenario)) {
+            text.note("warning: -e does not exclude scenarios; name those to check instead");
+        }
         List<MeasuredScenario> scenarios = scenarios();
         List<String> patterns = patterns();
         boolean hasMethods = !patterns.isEmpty() || (flags.patterns().isEmpty() && !isWholeFile());

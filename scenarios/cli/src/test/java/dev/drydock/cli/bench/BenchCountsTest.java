@@ -103,7 +103,7 @@ class BenchCountsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"-f", "-i", "-r", "-w", "-wi", "-p", "-l", "-lp", "-rf", "-rff", "-wf", "-wmb"})
+    @ValueSource(strings = {"-e", "-f", "-i", "-r", "-w", "-wi", "-p", "-l", "-lp", "-rf", "-rff", "-wf", "-wmb"})
     void aFlagThatIsNotFollowedIsNamed(String flag, @TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("counts.json"), """
                 {"jdk": 25, "counts": [{"scenario": "removed.yaml", "counts": {"events": 1}}]}
