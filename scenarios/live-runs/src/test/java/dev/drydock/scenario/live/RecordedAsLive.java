@@ -132,10 +132,10 @@ final class RecordedAsLive extends NotedNodes {
         int asked = -1;
         How how = How.TIMED_OUT;
         for (TraceEvent event : exchanges.get("c" + operation.process())) {
-            boolean isRequest = event.what() == TraceEvent.What.REQUEST;
             if (event.timeNanos() < operation.invokedNanos() || event.timeNanos() > ended) {
                 continue;
-            } else if (isRequest) {
+            }
+            if (event.what() == TraceEvent.What.REQUEST) {
                 if (attempts++ > 0) {
                     failures.add(new FailedAttempts(how, asked, event.timeNanos(), 1));
                 }
