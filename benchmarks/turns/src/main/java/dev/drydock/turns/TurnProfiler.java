@@ -97,7 +97,8 @@ public final class TurnProfiler implements InternalProfiler {
                 operations.ofEach((double) (costs.cpuNanos - Fixtures.CPU_NANOS.sum())),
                 PartTimes.nanos(benchmark, result.getPrimaryResult().getScore()),
                 operations.ofEach(Math.max(0, queue.nanos - (double) Fixtures.QUEUED_NANOS.sum())),
-                bytes(operations),
+                // The warm-up has a batch size of its own, but its bytes are compared with those of the measurement.
+                bytes(operations) * benchmark.getMeasurement().getBatchSize() / iteration.getBatchSize(),
                 OwnCounts.of(benchmark, result, operations));
         turn.pageFaults = faults;
         turn.threads = benchmark.getThreads();

@@ -78,7 +78,10 @@ public record Counts(
         }
         double mean = meanBytes.orElse(0);
         boolean sameMean = OldBytes.nearest(old.meanBytes.orElse(0), mean, true, turns) == mean;
-        return new Counts(same, varying, sameMean ? old.meanBytes : meanBytes);
+        // A mean far below the least that the exact bytes stand for is that of a smaller batch in the warm-up.
+        boolean ofWarmupBatch = saved != null
+                && old.meanBytes.orElse(0) + MIN_BYTES < (1 - MIN_SHARE) * OldBytes.nearest(saved, 0, false, turns);
+        return new Counts(same, varying, sameMean || ofWarmupBatch ? old.meanBytes : meanBytes);
     }
 
     /** The turns of the warm-up are long, so they show rare costs. The highest is left out, with what happens only once. */

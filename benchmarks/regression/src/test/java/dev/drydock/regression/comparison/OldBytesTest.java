@@ -84,6 +84,17 @@ class OldBytesTest {
     }
 
     @Test
+    void aMeanOfSingleCallsBesideExactBytesOfABatchStillPasses() throws IOException {
+        Case batch = new Case(1000, 4000, 4000, 1, 450);
+        AcceptedCounts file = AcceptedCounts.read(Files.writeString(
+                folder.resolve("counts.json"),
+                "{\"jdk\": 25, \"counts\": [{\"benchmark\":\"a\",\"counts\":{\"bytes\":1000},\"meanBytes\":100}]}"));
+
+        assertThat(check(file, false, batch, 1000)).isInstanceOf(CountFinding.Same.class);
+        assertThat(check(file, false, batch, 1016)).isInstanceOf(CountFinding.Changed.class);
+    }
+
+    @Test
     void acceptingMakesExactOnlyTheCountsThatItMeasured() throws IOException {
         Path file = folder.resolve("accepted.json");
         for (Case each : cases()) {

@@ -82,6 +82,7 @@ class LoopBytesTest {
             24   | array -wmb nothing
             1040 | helped
             48   | array -bm all -bs 2 -wbs 2
+            96   | array -bm all -bs 4
             2400 | array -bm thrpt,avgt -bs 100 -wbs 100
             2400 | prepared -t 2 -bs 100 -wbs 100
             12   | array -bm all -opi 4 -bs 2 -wbs 2
