@@ -69,6 +69,7 @@ final class ServiceOutcome {
         if (served.calls().toGroup()) {
             stats.watchOutages();
         }
+        stats.hasClients(served.clients());
         stats.watchServers(this::atServers);
         stats.markStateAtEnd(endsFaulty(served, data, histories, groupInTrouble), false);
         steps().forEach(this::replay);

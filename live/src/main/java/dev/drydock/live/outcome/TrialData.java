@@ -153,6 +153,7 @@ public record TrialData(
      * @param servers ordered by number
      * @param balancers names of the balancers' processes
      * @param offered number of requests that were to be sent
+     * @param clients of its closed loop; 0 without one
      * @param workload whose replicas its servers are, if they are containers
      * @param calls of its servers
      * @param passing finds its faults and spikes that are over by the end of the load, given which rates were too much for it
@@ -163,6 +164,7 @@ public record TrialData(
             List<Server> servers,
             List<String> balancers,
             long offered,
+            int clients,
             Optional<String> workload,
             Calls calls,
             Function<DoublePredicate, List<FaultBand>> passing) {

@@ -376,6 +376,7 @@ class LiveCausesTest {
                 servers,
                 List.of("api-b1"),
                 requests.length,
+                0,
                 Optional.empty(),
                 TrialData.Calls.NONE,
                 tooMuch -> List.of());
@@ -511,6 +512,7 @@ class LiveCausesTest {
                 List.of(new TrialData.Server(name + "-s1", 1)),
                 List.of(),
                 requests.length,
+                0,
                 Optional.empty(),
                 new TrialData.Calls(calls, true, true, List.of(), (double) work * MILLI),
                 tooMuch -> List.of()));

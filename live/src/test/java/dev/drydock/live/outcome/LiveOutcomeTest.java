@@ -235,6 +235,7 @@ class LiveOutcomeTest {
                 List.of(new Server("api-s1", 1), new Server("api-s2", 2)),
                 List.of("api-b1"),
                 requests.size(),
+                0,
                 Optional.empty(),
                 TrialData.Calls.NONE,
                 tooMuch -> List.of());

@@ -54,6 +54,7 @@ class ServiceOutcomeTest {
                 List.of(new TrialData.Server(name + "-s1", 1)),
                 List.of(name + "-b1"),
                 requests.size(),
+                0,
                 Optional.empty(),
                 new TrialData.Calls(List.of(calls), false, false, calls.length == 0 ? List.of() : List.of("db"), 0),
                 tooMuch -> passing);

@@ -40,6 +40,7 @@ import dev.drydock.sim.service.spec.ServerFault;
 import dev.drydock.sim.service.spec.ServerSpec;
 import dev.drydock.sim.service.spec.ServersSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
+import dev.drydock.sim.service.spec.TrafficSpec;
 import dev.drydock.sim.service.spec.WorkPer;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -416,6 +417,7 @@ final class ServiceMembers {
                 servers,
                 balancerNames(),
                 load.map(clients -> clients.offered(direct)).orElse(0L) + called.size(),
+                spec.traffic().map(TrafficSpec::clients).orElse(0),
                 spec.servers().containers().map(ContainerServers::workload),
                 reports.of(spec),
                 new Disturbances(spec, measure.durationNanos())::passing);

@@ -282,6 +282,23 @@ class VerdictTwinsTest {
                 """, Verdict.Status.BROKEN);
     }
 
+    /** 3 % of the requests fail, but they take 15 ms of the 25 ms that a request takes on average. */
+    @Test
+    @Tag("long")
+    void aClosedLoopThatMostlyWaitsForTimeoutsHasNotRecovered() {
+        assertTwins("""
+                duration: 10s
+                services:
+                  api:
+                    traffic: { arrivals: { closed: { clients: 8 } } }
+                    work: 10ms
+                    servers: { cores: 8, faults: [{ leak: s1, share: 3% }] }
+                    balancer: { policy: random }
+                    caller: { timeout: 500ms }
+                expect: [recovered < 0.5]
+                """, Verdict.Status.HELD);
+    }
+
     /** Only live runs have this check. */
     @ParameterizedTest
     @CsvSource({"false, HELD, HELD", "true, BROKEN, UNDECIDED"})
