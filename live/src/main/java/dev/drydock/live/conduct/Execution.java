@@ -214,6 +214,8 @@ final class Execution {
         begin(nodes, start);
         new Settling(processes, nodes, "the group", start + ELECTION_PATIENCE)
                 .comesTrue(() -> processes.leader(nodes) != null);
+        Optional.ofNullable(processes.leader(nodes))
+                .ifPresent(leader -> generators.tellLeader(nodes.indexOf(leader) + 1));
         // What the election has cost is no part of the trial.
         counting.read();
     }

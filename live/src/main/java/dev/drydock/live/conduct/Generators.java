@@ -64,6 +64,12 @@ final class Generators {
                         processes.beside(() -> processes.commands().setAnew(name, "/control/members", () -> latest)));
     }
 
+    /** Tells the group's clients the number of its leader, once: those that restart must search. */
+    void tellLeader(int node) {
+        processes.inParallel(
+                storeClients, name -> processes.commands().send(name, "/control/leader", Map.of("node", node)));
+    }
+
     /** Returns true if no generator has an operation in progress or will start one. */
     boolean areIdle() {
         return members.stream().allMatch(member -> {

@@ -25,6 +25,7 @@ import tools.jackson.databind.JsonNode;
  *     they are complete; {@code /control/members {"members":[1,2,3],"changing":false}} when a change of members begins or ends; {@code
  *     /control/cut {"to":[2,3]}} and {@code /control/impair {"loss","reorder","slower"}} for the network between clients and
  *     nodes
+ *   <li>for those also {@code POST /control/leader {"node":3}}, if the group has a leader before the run begins
  *   <li>for clients of a real store also {@code POST /control/warm-up}, before the run begins
  * </ul>
  */
@@ -65,6 +66,12 @@ public final class LoadProcesses {
                 body -> clients.loop.call(() -> {
                     clients.members(
                             numbers(body, "members"), body.path("changing").asBoolean(false));
+                    return null;
+                }));
+        control.register(
+                "/control/leader",
+                body -> clients.loop.call(() -> {
+                    clients.knowLeader((int) amount(body, "node", 0));
                     return null;
                 }));
         control.register(

@@ -71,6 +71,14 @@ final class StoreClients {
         memberLatencies.members(numbers, changing);
     }
 
+    /** Makes the clients ask the node with this number first. */
+    void knowLeader(int number) {
+        if (!part.nodes().containsKey(number)) {
+            throw new IllegalArgumentException("unknown node number " + number);
+        }
+        search.answered(number - 1, false);
+    }
+
     /** Runs {@link SystemWarmup}. */
     void warmUp() {
         SystemWarmup.run(loop, system.values());

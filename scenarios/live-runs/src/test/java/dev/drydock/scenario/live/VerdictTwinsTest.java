@@ -299,6 +299,20 @@ class VerdictTwinsTest {
                 """, Verdict.Status.HELD);
     }
 
+    /** A follower that is frozen holds up only those who ask it. */
+    @Test
+    @Tag("long")
+    void theClientsOfARunningGroupKnowItsLeader() {
+        assertTwins("""
+                duration: 4s
+                measure: { warmup: 0s, start: running }
+                nodes: { group: { protocol: raft, count: 3, leader: n3 }, raft: { electionTimeout: 3s..4s } }
+                workload: { arrivals: { constant: 10/s }, operations: { write: 100% }, timeout: 3s, giveUp: 3s }
+                faults: [{ at: 0s, pause: n1 }]
+                expect: [lost.operations < 1%]
+                """, Verdict.Status.HELD);
+    }
+
     /** Only live runs have this check. */
     @ParameterizedTest
     @CsvSource({"false, HELD, HELD", "true, BROKEN, UNDECIDED"})
