@@ -21,6 +21,7 @@ import dev.drydock.protocol.Administration;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.TimelineEvent;
+import dev.drydock.sim.cluster.FirstLeaderWait;
 import dev.drydock.sim.fault.NodeMeans;
 import dev.drydock.sim.node.Membership;
 import dev.drydock.sim.operator.Operator;
@@ -35,6 +36,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -43,7 +45,6 @@ import java.util.stream.Collectors;
 final class Execution {
     private static final long SECOND = 1_000_000_000L;
     private static final long READY_PATIENCE = 180 * SECOND;
-    private static final long ELECTION_PATIENCE = 20 * SECOND;
     private static final long LEAD = SECOND / 2;
 
     private final Consumer<String> progress;
@@ -212,12 +213,17 @@ final class Execution {
     private void elect() throws InterruptedException {
         long start = System.nanoTime() + LEAD;
         begin(nodes, start);
-        new Settling(processes, nodes, "the group", start + ELECTION_PATIENCE)
-                .comesTrue(() -> processes.leader(nodes) != null);
+        if (comesTrue(start + FirstLeaderWait.patienceNanos(false), () -> processes.hasRoles(nodes))) {
+            comesTrue(start + FirstLeaderWait.patienceNanos(true), () -> processes.leader(nodes) != null);
+        }
         Optional.ofNullable(processes.leader(nodes))
                 .ifPresent(leader -> generators.tellLeader(nodes.indexOf(leader) + 1));
         // What the election has cost is no part of the trial.
         counting.read();
+    }
+
+    private boolean comesTrue(long until, BooleanSupplier condition) throws InterruptedException {
+        return new Settling(processes, nodes, "the group", until).comesTrue(condition);
     }
 
     private void awaitStore(StorePlan store) throws InterruptedException {

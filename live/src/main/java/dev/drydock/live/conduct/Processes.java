@@ -337,6 +337,11 @@ final class Processes {
         return isRunning(node) && role != null && role.detail().equals("FOLLOWER");
     }
 
+    /** Returns true if any of these nodes has reported a role since its start. */
+    synchronized boolean hasRoles(List<String> nodes) {
+        return nodes.stream().anyMatch(node -> process(node).role != null);
+    }
+
     /** Returns the running node that leads in the highest term, or null. */
     synchronized String leader(List<String> nodes) {
         String leader = null;

@@ -313,6 +313,18 @@ class VerdictTwinsTest {
                 """, Verdict.Status.HELD);
     }
 
+    @Test
+    @Tag("long")
+    void aRunningStartAwaitsASlowElection() {
+        assertTwins("""
+                duration: 3s
+                measure: { warmup: 0s, start: running }
+                nodes: { group: { protocol: raft, count: 1 }, raft: { electionTimeout: 26s..27s } }
+                workload: { arrivals: { constant: 10/s }, timeout: 500ms, giveUp: 1s }
+                expect: [progress]
+                """, Verdict.Status.HELD);
+    }
+
     /** Only live runs have this check. */
     @ParameterizedTest
     @CsvSource({"false, HELD, HELD", "true, BROKEN, UNDECIDED"})

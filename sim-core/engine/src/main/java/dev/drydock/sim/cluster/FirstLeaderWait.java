@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /** Decides how long a trial waits for its group to have a lasting leader. */
-final class FirstLeaderWait {
+public final class FirstLeaderWait {
     /** Many times the longest election timeout of real systems. */
     private static final long PATIENCE_NANOS = 120_000_000_000L;
     /** A protocol whose nodes have reported no role by then has no leader to wait for. */
@@ -32,7 +32,12 @@ final class FirstLeaderWait {
         }
         since = since < 0 ? prelude.now() : since;
         return !leadership.hasLastingLeader(prelude.now())
-                && prelude.now() - since < (leadership.hasRoles() ? PATIENCE_NANOS : ROLES_NANOS);
+                && prelude.now() - since < patienceNanos(leadership.hasRoles());
+    }
+
+    /** Returns the longest wait, for nodes that have reported roles or for others. */
+    public static long patienceNanos(boolean hasRoles) {
+        return hasRoles ? PATIENCE_NANOS : ROLES_NANOS;
     }
 
     /** Says what was missing, if the wait ended without it. */
