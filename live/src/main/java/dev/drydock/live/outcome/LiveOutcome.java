@@ -141,7 +141,7 @@ public final class LiveOutcome {
                 null,
                 recording.tracks(),
                 null,
-                null,
+                replay.falseStart,
                 recording.causes(),
                 recording.times());
         return new TrialOutcome(record, history(), latencies(), counted(), recording.withUnanswered());

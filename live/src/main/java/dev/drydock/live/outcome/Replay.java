@@ -3,6 +3,7 @@ package dev.drydock.live.outcome;
 import dev.drydock.live.process.LiveEvent;
 import dev.drydock.protocol.Role;
 import dev.drydock.protocol.Tuning;
+import dev.drydock.record.Beginning;
 import dev.drydock.record.Disruption;
 import dev.drydock.record.Ending;
 import dev.drydock.record.FaultBand;
@@ -19,6 +20,7 @@ import dev.drydock.record.course.OperationCause;
 import dev.drydock.record.course.OperationCauses;
 import dev.drydock.record.course.OperationStats;
 import dev.drydock.record.course.TimelineRecorder;
+import dev.drydock.sim.cluster.FirstLeaderWait;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -58,6 +60,9 @@ final class Replay {
 
     /** The verdict on progress, once the controller has begun to undo faults ahead of their time. */
     private Optional<Verdict> beforeHealing = Optional.empty();
+
+    /** Null unless the nodes started before the load, and had no leader when it began. */
+    Beginning falseStart;
 
     /** That of the event which is being replayed. */
     private long instant;
@@ -161,6 +166,10 @@ final class Replay {
             begun = true;
             leadership.startedEarlier(earlierNanos());
             leadership.markRunning();
+            if (earlierNanos() > 0 && leadership.hasRoles() && !leadership.isPresent()) {
+                long waited = earlierNanos() / 1_000_000 * 1_000_000;
+                falseStart = new Beginning(earlierNanos(), List.of(FirstLeaderWait.leaderless("the group", waited)));
+            }
         }
     }
 

@@ -25,6 +25,7 @@ import dev.drydock.record.ServerLoad;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TraceEvent;
 import dev.drydock.record.TrialOutcome;
+import dev.drydock.record.TrialRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.course.Window;
 import dev.drydock.record.files.OldFaults;
@@ -58,6 +59,40 @@ class LiveOutcomeTest {
         assertThat(first.record().verdicts().getLast().status()).isEqualTo(Verdict.Status.HELD);
         assertThat(never.record().verdicts().getLast().detail())
                 .isEqualTo("n3 was to be the leader, but n1 was elected instead");
+    }
+
+    @Test
+    void aLoadThatBeganWithoutTheAwaitedLeaderSaysSo() {
+        assertThat(afterElection("LEADER").beginning()).isNull();
+        assertThat(afterElection("CANDIDATE").beginning().notAtWork())
+                .singleElement()
+                .asString()
+                .startsWith("the group had no lasting leader after");
+    }
+
+    private static TrialRecord afterElection(String role) {
+        List<LiveEvent> events = List.of(
+                new LiveEvent(0, "n1", LiveEvent.What.STARTED, "", 0),
+                new LiveEvent(1, "n1", LiveEvent.What.ROLE, role, 1));
+        return LiveOutcome.of(new TrialData(
+                        1,
+                        7,
+                        BEGAN,
+                        WINDOW,
+                        List.of("n1"),
+                        List.of("n1"),
+                        events,
+                        List.of(),
+                        Optional.empty(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        0,
+                        Optional.empty(),
+                        TrialData.Layout.NONE,
+                        List.of()))
+                .trial()
+                .record();
     }
 
     private static TrialData laidOut(TrialData data, int leader) {

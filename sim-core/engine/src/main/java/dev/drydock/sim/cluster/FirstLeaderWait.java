@@ -40,6 +40,11 @@ public final class FirstLeaderWait {
         return hasRoles ? PATIENCE_NANOS : ROLES_NANOS;
     }
 
+    /** Says that a group waited for this long in vain. */
+    public static String leaderless(String who, long nanos) {
+        return who + " had no lasting leader after " + TimeText.seconds(nanos);
+    }
+
     /** Says what was missing, if the wait ended without it. */
     List<String> inVain(String who) {
         if (!leadership.hasRoles() || leadership.hasLastingLeader(prelude.now())) {
@@ -47,7 +52,7 @@ public final class FirstLeaderWait {
         }
         return List.of(
                 majorityRuns.getAsBoolean()
-                        ? who + " had no lasting leader after " + TimeText.seconds(prelude.now())
+                        ? leaderless(who, prelude.now())
                         : "no majority of " + who + " was running");
     }
 }
