@@ -149,6 +149,11 @@ final class Execution {
         if (plan.group().filter(this::isRecovering).isPresent()) {
             logbook.log(start + window.durationNanos(), What.RECOVERING, "-", "");
         }
+        plan.serverFaults().forEach((service, faults) -> {
+            if (faults.passing() > 0 || isRestarting(service)) {
+                logbook.log(start + window.durationNanos(), What.RECOVERING, "-", service);
+            }
+        });
         plan.group().ifPresent(group -> group.faults().missing().forEach(logbook::addMissing));
         plan.serverFaults().values().forEach(faults -> faults.tooLate().forEach(logbook::addMissing));
         operator.ifPresent(one -> one.missing().forEach(logbook::addMissing));
@@ -163,6 +168,13 @@ final class Execution {
     private boolean isRecovering(Group group) {
         return group.faults().open() > 0
                 || nodes.stream().anyMatch(node -> processes.state(node) == NodeMeans.State.STARTING);
+    }
+
+    private boolean isRestarting(String service) {
+        return plan.members().stream()
+                .filter(member -> member.part() instanceof ServerPart server
+                        && server.service().equals(service))
+                .anyMatch(server -> processes.state(server.name()) == NodeMeans.State.STARTING);
     }
 
     private LiveOperator start(Group group, RunWorld world) {

@@ -33,7 +33,7 @@ public record ControllerAction(
         UNREACHABLE,
         /** From now on faults leave the server in each {@link ServerState} in the text, which spaces separate. */
         CONDITION,
-        /** The load ended during a restart of a node, or during a fault of the group that would have ended later. */
+        /** The load ended during a restart or a passing fault: of the service in the text, or of the group if that is empty. */
         RECOVERING,
         /** The trial is over. The group's remaining faults are undone next, which is no part of it. */
         HEALING,

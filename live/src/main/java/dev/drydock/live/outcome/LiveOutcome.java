@@ -99,7 +99,8 @@ public final class LiveOutcome {
 
     private TrialOutcome outcome() {
         events.stream().filter(event -> event.time() <= window.endNanos()).forEach(replay::replay);
-        List<Ending> endings = replay.ending(window.endNanos()).stream().toList();
+        List<Ending> endings = new ArrayList<>();
+        replay.ending(window.endNanos()).ifPresent(endings::add);
         for (int i = 0; i < data.services().size(); i++) {
             services.add(new ServiceOutcome(
                     data.services().get(i),
@@ -109,6 +110,7 @@ public final class LiveOutcome {
                     histories,
                     replay.isInTrouble(window.endNanos())));
         }
+        services.forEach(service -> service.ending(data.actions()).ifPresent(endings::add));
         events.stream().filter(event -> event.time() > window.endNanos()).forEach(replay::replay);
         replay.begin();
         long end = Math.max(

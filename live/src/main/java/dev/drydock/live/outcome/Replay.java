@@ -305,7 +305,7 @@ final class Replay {
                         .toList();
             }
             case CONDITION -> {}
-            case RECOVERING -> recovering = true;
+            case RECOVERING -> recovering |= text.isEmpty();
             case HEALING -> beforeHealing = judgeProgress();
             case OVER ->
                 faults.stream()

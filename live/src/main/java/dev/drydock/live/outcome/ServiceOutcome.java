@@ -3,11 +3,13 @@ package dev.drydock.live.outcome;
 import dev.drydock.live.outcome.TrialData.Request;
 import dev.drydock.live.outcome.TrialData.Served;
 import dev.drydock.live.outcome.TrialData.Server;
+import dev.drydock.record.Ending;
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.Measures;
 import dev.drydock.record.SeriesPoint;
 import dev.drydock.record.ServerLoad;
 import dev.drydock.record.course.CallStats;
+import dev.drydock.record.course.Completeness;
 import dev.drydock.record.course.Recording;
 import dev.drydock.record.course.ServiceStats;
 import dev.drydock.record.course.Utilisation;
@@ -90,10 +92,26 @@ final class ServiceOutcome {
                                 && endsFaulty(other, data, histories, groupInTrouble));
     }
 
+    /** Returns how the load leaves it; empty if a server answers. */
+    Optional<Ending> ending(List<ControllerAction> actions) {
+        long end = window.endNanos();
+        if (IntStream.range(0, served.servers().size()).anyMatch(server -> answers(server, end))) {
+            return Optional.empty();
+        }
+        boolean passing = actions.stream()
+                .anyMatch(action -> action.what() == ControllerAction.What.RECOVERING
+                        && action.text().equals(served.service()));
+        return Optional.of(Completeness.lacking(served.service(), Completeness.NO_SERVER, passing));
+    }
+
+    private boolean answers(int server, long time) {
+        return history.during(server, time, time).stream().allMatch(ServerState::isInService);
+    }
+
     /** Returns the number of requests at the servers that answer, whether or not their callers still wait. */
     private long atServers() {
         return Math.round(IntStream.range(0, served.servers().size())
-                .filter(server -> history.during(server, now, now).stream().allMatch(ServerState::isInService))
+                .filter(server -> answers(server, now))
                 .mapToDouble(server -> counts.held(served.servers().get(server).process(), now))
                 .sum());
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.live.fleet.local.LocalFleet;
 import dev.drydock.record.Checks;
+import dev.drydock.record.Ending;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.files.MonitorFiles;
@@ -11,6 +12,7 @@ import dev.drydock.record.files.RunFolder;
 import dev.drydock.scenario.run.Runner;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.ScenarioText;
+import dev.drydock.verdict.Endings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The checks and expectations of a live trial end as those of its simulated twin, in scenarios whose outcome does not depend on timing. */
 @Tag("process")
@@ -325,6 +328,20 @@ class VerdictTwinsTest {
                 """, Verdict.Status.HELD);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"crash: s1", "crash: s1, for: 60s", "sinkhole: s1"})
+    void aServiceWithoutServersSaysSoAtTheEnd(String fault) {
+        assertTwins("""
+                duration: 3s
+                services:
+                  api:
+                    traffic: { arrivals: { constant: 10/s } }
+                    work: 1ms
+                    servers: { faults: [{ at: 1s, %s }] }
+                    balancer: { policy: random }
+                """.formatted(fault), Verdict.Status.HELD);
+    }
+
     /** Only live runs have this check. */
     @ParameterizedTest
     @CsvSource({"false, HELD, HELD", "true, BROKEN, UNDECIDED"})
@@ -359,9 +376,14 @@ class VerdictTwinsTest {
                 assertThat(checks(simulated)).containsEntry(name, status);
             }
         });
+        assertThat(endings(live)).isEqualTo(endings(simulated));
         assertThat(List.of(simulated, live))
                 .flatMap(run -> run.variants().getFirst().expectations())
                 .allSatisfy(each -> assertThat(each.status()).as("%s", each).isEqualTo(Verdict.Status.HELD));
+    }
+
+    private static List<Ending> endings(RunRecord run) {
+        return Endings.of(run.variants().getFirst());
     }
 
     private static Map<String, Verdict.Status> checks(RunRecord run) {

@@ -31,6 +31,9 @@ public final class Completeness {
     /** After this long without any event, an orchestrator has tried again whatever it would try again. */
     public static final long SETTLED_NANOS = 15_000_000_000L;
 
+    /** What a service that is down has. */
+    public static final String NO_SERVER = "no server that answers";
+
     /** Maximum number of items listed in the verdict; others are only counted. */
     private static final int MOST_LISTED = 3;
 
@@ -89,6 +92,19 @@ public final class Completeness {
                         + " got no answer and sent nothing more, the first from "
                         + TimeText.seconds(stuck.getMin() / 1_000_000 * 1_000_000)
                         + " on; a caller.timeout would free them");
+    }
+
+    /**
+     * Returns the ending of a service or queue that is down.
+     *
+     * @param what it has, such as {@link #NO_SERVER}
+     * @param passing true if a fault or a restart is under way that would have ended later
+     */
+    public static Ending lacking(String name, String what, boolean passing) {
+        return passing
+                ? Ending.noted(
+                        name, Ending.State.RECOVERING, "the trial ends during a fault, while " + name + " has " + what)
+                : Ending.noted(name, Ending.State.DOWN, name + " is down at the end, with " + what);
     }
 
     /** Describes an event that is planned for a time after the end of the trial. */

@@ -1,7 +1,7 @@
 package dev.drydock.sim.service;
 
 import dev.drydock.record.Ending;
-import dev.drydock.record.Ending.State;
+import dev.drydock.record.course.Completeness;
 import dev.drydock.sim.service.fault.ServerFaults;
 import dev.drydock.sim.service.spec.CallSpec;
 import java.util.ArrayList;
@@ -17,14 +17,14 @@ final class ServiceEnding {
     static Optional<Ending> of(Service service, ServerFaults faults) {
         String name = service.spec.name();
         if (service instanceof QueuedService queue && queue.outages().inEffect() > 0) {
-            return Optional.of(ending(
+            return Optional.of(Completeness.lacking(
                     name,
                     "no broker",
                     queue.outages().inEffect() == queue.outages().passing()));
         }
-        String what = service instanceof QueuedService ? "no consumer that works" : "no server that answers";
+        String what = service instanceof QueuedService ? "no consumer that works" : Completeness.NO_SERVER;
         return service.pool() == null && isDown(service)
-                ? Optional.of(ending(name, what, faults.passing() > 0))
+                ? Optional.of(Completeness.lacking(name, what, faults.passing() > 0))
                 : Optional.empty();
     }
 
@@ -51,11 +51,5 @@ final class ServiceEnding {
             }
         }
         return all.subList(1, all.size());
-    }
-
-    private static Ending ending(String name, String what, boolean passing) {
-        return passing
-                ? Ending.noted(name, State.RECOVERING, "the trial ends during a fault, while " + name + " has " + what)
-                : Ending.noted(name, State.DOWN, name + " is down at the end, with " + what);
     }
 }
