@@ -22,6 +22,9 @@ final class LiveLayout implements GroupCondition.Layout {
     /** Those that the operator holds possible. A node reports only changes that it has applied, and repeats old ones after a restart. */
     List<List<String>> memberships;
 
+    /** Those without regard to a change in progress. */
+    List<List<String>> settled;
+
     private final List<String> nodes;
     private final List<NodeId> learners;
 
@@ -29,6 +32,7 @@ final class LiveLayout implements GroupCondition.Layout {
         this.learners = learners;
         this.nodes = nodes;
         this.memberships = List.of(members);
+        this.settled = memberships;
     }
 
     /** Returns the latest of the {@link #faults}. */
@@ -47,7 +51,7 @@ final class LiveLayout implements GroupCondition.Layout {
 
     @Override
     public boolean isMember(int node) {
-        return memberships.stream().anyMatch(members -> members.contains(nodes.get(node)));
+        return settled.stream().anyMatch(members -> members.contains(nodes.get(node)));
     }
 
     @Override

@@ -303,6 +303,9 @@ final class Replay {
                 layout.memberships = Arrays.stream(text.split(",", -1))
                         .map(members -> List.of(members.split(" ")))
                         .toList();
+                if (!isOpen("operator")) {
+                    layout.settled = layout.memberships;
+                }
             }
             case CONDITION -> {}
             case RECOVERING -> recovering |= text.isEmpty();

@@ -342,6 +342,17 @@ class VerdictTwinsTest {
                 """.formatted(fault), Verdict.Status.HELD);
     }
 
+    @Test
+    @Tag("long")
+    void aNodeThatIsStillBeingAddedIsNotMissed() {
+        assertTwins("""
+                duration: 5s
+                nodes: { group: { protocol: raft, count: 2, spares: n2 } }
+                faults: [{ at: 1s, crash: n2 }]
+                operator: [{ at: 2s, add: n2, giveUp: 60s }]
+                """, Verdict.Status.BROKEN);
+    }
+
     /** Only live runs have this check. */
     @ParameterizedTest
     @CsvSource({"false, HELD, HELD", "true, BROKEN, UNDECIDED"})
