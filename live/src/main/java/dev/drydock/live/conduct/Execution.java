@@ -146,7 +146,7 @@ final class Execution {
                         world, new LiveServers(service, plan.members(), processes, logbook, counting::read), logbook));
         world.runUntil(window.durationNanos());
         load.end();
-        if (plan.group().filter(this::isRecovering).isPresent()) {
+        if (operator.filter(one -> isRecovering(one.membership)).isPresent()) {
             logbook.log(start + window.durationNanos(), What.RECOVERING, "-", "");
         }
         plan.serverFaults().forEach((service, faults) -> {
@@ -165,9 +165,11 @@ final class Execution {
         processes.inParallel(underLoad(), processes.health()::checkAnswers);
     }
 
-    private boolean isRecovering(Group group) {
-        return group.faults().open() > 0
-                || nodes.stream().anyMatch(node -> processes.state(node) == NodeMeans.State.STARTING);
+    private boolean isRecovering(Membership membership) {
+        return plan.group().orElseThrow().faults().open() > 0
+                || membership.known().stream()
+                        .filter(membership::includes)
+                        .anyMatch(node -> processes.state(node.toString()) == NodeMeans.State.STARTING);
     }
 
     private boolean isRestarting(String service) {

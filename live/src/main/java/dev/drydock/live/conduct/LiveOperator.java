@@ -10,6 +10,7 @@ import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Reply;
 import dev.drydock.protocol.RequestId;
+import dev.drydock.sim.node.Membership;
 import dev.drydock.sim.operator.Agenda;
 import dev.drydock.sim.operator.Operator;
 import dev.drydock.sim.operator.OperatorObserver;
@@ -23,6 +24,8 @@ import tools.jackson.databind.JsonNode;
 final class LiveOperator extends Operator {
     /** A session number that neither clients nor nodes use. */
     private static final long LIVE_SESSION = (1L << 62) - 1;
+
+    final Membership membership;
 
     private final RunWorld world;
     private final List<Address> addresses;
@@ -43,6 +46,7 @@ final class LiveOperator extends Operator {
             StoreLoadPart.Site site,
             Control control) {
         super(world, agenda, group, group.membership(), observer);
+        this.membership = group.membership();
         this.world = world;
         this.addresses = addresses;
         this.control = control;

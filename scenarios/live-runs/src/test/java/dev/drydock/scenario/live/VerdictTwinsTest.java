@@ -353,6 +353,16 @@ class VerdictTwinsTest {
                 """, Verdict.Status.BROKEN);
     }
 
+    @Test
+    @Tag("long")
+    void aSpareThatRestartsBringsNoMemberBack() {
+        assertTwins("""
+                duration: 5s
+                nodes: { group: { protocol: raft, count: 3, spares: n3 } }
+                faults: [{ at: 1s, crash: n2 }, { at: 1s, crash: n3 }, { at: 4.8s, restart: n3 }]
+                """, Verdict.Status.HELD);
+    }
+
     /** Only live runs have this check. */
     @ParameterizedTest
     @CsvSource({"false, HELD, HELD", "true, BROKEN, UNDECIDED"})
