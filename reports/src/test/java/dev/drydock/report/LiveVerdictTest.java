@@ -176,6 +176,19 @@ class LiveVerdictTest {
     }
 
     @Test
+    void aLowerBoundIsNotStatedAsAValue() {
+        RunRecord unended = new SampleSweep()
+                .trials(2)
+                .at()
+                .samples(Measures.LEADERLESS_MEAN, List.of(1e6, 2e6), List.of(1))
+                .run();
+
+        assertThat(LiveAnswer.of(unended, single(compared(Measures.LEADERLESS_MEAN, 1.5, 0, Status.UNDECIDED)))
+                        .orElseThrow())
+                .contains(" was 1.50 ms or more in the live run; the trial ended too early");
+    }
+
+    @Test
     void variantsThatTieLiveAreNotPromisedARanking() {
         LiveComparison.Pair tie = new LiveComparison.Pair(
                 "a", "b", estimate(-1e6, 1e4), estimate(0, 1e4), LiveComparison.Agreement.LEANS_AWAY);

@@ -6,10 +6,12 @@ import dev.drydock.record.LiveComparison;
 import dev.drydock.record.LiveComparison.Basis;
 import dev.drydock.record.LiveComparison.Compared;
 import dev.drydock.record.LiveComparison.Status;
+import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.verdict.Finding;
 import dev.drydock.verdict.LiveMeasure;
+import dev.drydock.verdict.Variants;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
@@ -32,18 +34,18 @@ public final class LiveAnswer {
     public static String of(RunRecord live, Finding.Explanation.Live found) {
         String where =
                 Circumstance.SYSTEM.of(live).map(system -> " with " + system).orElse(" in the live run");
-        return "The " + sentence(found.first(), where)
-                + (found.first().status() == Status.OUTSIDE ? "" : but(LiveMeasure.of(live, found.comparison())))
+        return "The " + sentence(live, found.first(), where)
+                + (found.first().status() == Status.OUTSIDE ? "" : but(live, LiveMeasure.of(live, found.comparison())))
                 + ranking(found.comparison());
     }
 
     /** Agreement in one measure must not hide that another is far off: no errors, but no answers either. */
-    private static String but(List<LiveMeasure> keys) {
+    private static String but(RunRecord live, List<LiveMeasure> keys) {
         return keys.stream()
                 .flatMap(key -> key.hasIntervals()
                         ? Stream.of(key)
                                 .filter(each -> each.status() == Status.OUTSIDE)
-                                .map(each -> sentence(each, " in the live run"))
+                                .map(each -> sentence(live, each, " in the live run"))
                         : zeroInOne(key))
                 .findFirst()
                 .map(sentence -> " However, the " + sentence)
@@ -63,13 +65,17 @@ public final class LiveAnswer {
                         + (key.variants().size() > 1 || !key.everywhere() ? ", for one variant." : "."));
     }
 
-    private static String sentence(LiveMeasure key, String where) {
+    private static String sentence(RunRecord live, LiveMeasure key, String where) {
         List<Compared> all = key.variants();
         String phrase = LiveWords.phrase(key);
         if (all.size() == 1) {
             Compared only = all.getFirst();
-            String measured =
-                    phrase + " was " + Quantities.format(only.measured().value(), only.unit()) + where;
+            String value = phrase + " was " + Quantities.format(only.measured().value(), only.unit());
+            boolean unended = Variants.summaries(live, only.name()).anyMatch(MeasureSummary::hasLowerBounds);
+            String measured = value + (unended ? " or more" : "") + where;
+            if (unended && only.status() != Status.OUTSIDE) {
+                return measured + "; the trial ended too early to compare it with the simulation.";
+            }
             return LiveWords.isVague(only)
                     ? measured + " and " + Quantities.format(only.simulated().value(), only.unit())
                             + " in the simulation."
