@@ -4,24 +4,18 @@ import dev.drydock.live.conduct.RunPlan.Group;
 import dev.drydock.live.conduct.RunPlan.Window;
 import dev.drydock.live.discovery.Unserved;
 import dev.drydock.live.fleet.Capabilities;
-import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.load.CallLog;
 import dev.drydock.live.load.LoadResults;
 import dev.drydock.live.outcome.ControllerAction;
 import dev.drydock.live.outcome.ControllerAction.What;
 import dev.drydock.live.outcome.MachineUse;
 import dev.drydock.live.plan.Address;
-import dev.drydock.live.plan.ProxyPart;
 import dev.drydock.live.plan.ServerPart;
-import dev.drydock.live.plan.StorePlan;
-import dev.drydock.live.plan.SystemPart;
 import dev.drydock.live.process.LiveEvent;
-import dev.drydock.live.system.SystemProcess;
 import dev.drydock.protocol.Administration;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.TimelineEvent;
-import dev.drydock.sim.cluster.FirstLeaderWait;
 import dev.drydock.sim.fault.NodeMeans;
 import dev.drydock.sim.node.Membership;
 import dev.drydock.sim.operator.Operator;
@@ -36,7 +30,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -44,8 +37,6 @@ import java.util.stream.Collectors;
 /** One run, from the moment its processes have been started. */
 final class Execution {
     private static final long SECOND = 1_000_000_000L;
-    private static final long READY_PATIENCE = 180 * SECOND;
-    private static final long LEAD = SECOND / 2;
 
     private final Consumer<String> progress;
     private final EarlyEnd end;
@@ -60,6 +51,7 @@ final class Execution {
     private final List<String> nodes;
     private final RunLog logbook;
     private final Optional<RegistryRun> registry;
+    private final RunUp runUp;
     private List<Unserved> unserved = List.of();
     private String version = "";
     private List<LiveRecord.Sampled> starts = List.of();
@@ -95,12 +87,13 @@ final class Execution {
         this.nodes = plan.group().map(Group::names).orElse(List.of());
         this.callers = new CallingServers(processes, plan.members());
         this.generators = new Generators(processes, control, runLog, plan.members());
+        this.runUp = new RunUp(plan, nodes, processes, counting, generators, control, registry, progress);
     }
 
     RunResults execute(Supplier<Capabilities> engine) throws InterruptedException {
-        end.require(this::awaitAll);
-        long start = System.nanoTime() + LEAD;
-        end.require(() -> begin(plan.members().stream().map(Member::name).toList(), start));
+        end.require(() -> version = runUp.await());
+        long start = System.nanoTime() + RunUp.LEAD;
+        end.require(() -> runUp.begin(plan.members().stream().map(Member::name).toList(), start));
         end.require(() -> callers.begin(start));
         if (!end.goThrough(() -> runLoad(start))) {
             if (System.nanoTime() <= start + plan.window().warmupNanos()) {
@@ -195,69 +188,6 @@ final class Execution {
         processes.inParallel(processes.names(), name -> processes.commands().send(name, "/control/forget", Map.of()));
     }
 
-    private void awaitAll() throws InterruptedException {
-        long until = System.nanoTime() + READY_PATIENCE;
-        for (String name : processes.names()) {
-            if (!processes.awaitReady(name, until)) {
-                throw new FleetException(whyNotReady(name));
-            }
-            processes.commands().catchUp(name);
-        }
-        if (!plan.tenancy().tenants().isEmpty()) {
-            progress.accept("warming up, then setting the limits of the containers");
-            plan.tenancy().moveIn(plan.members(), processes, control);
-            counting.read();
-        }
-        if (registry.isPresent()) {
-            registry.get().settle(System.nanoTime() + READY_PATIENCE, progress);
-        } else if (plan.members().getFirst().part() instanceof SystemPart part
-                && part.system() instanceof StorePlan store) {
-            awaitStore(store);
-        } else if (plan.group().filter(Group::electsFirst).isPresent()) {
-            elect();
-        }
-        plan.members().stream()
-                .filter(member -> member.part() instanceof SystemPart || member.part() instanceof ProxyPart)
-                .findFirst()
-                .map(real -> processes.commands().send(real.name(), SystemProcess.VERSION, null))
-                .ifPresent(answer -> version = answer.path("version").asString(""));
-    }
-
-    /** Starts the protocol of the nodes ahead of the load, and waits for a leader. The run goes on without one, too. */
-    private void elect() throws InterruptedException {
-        long start = System.nanoTime() + LEAD;
-        begin(nodes, start);
-        if (comesTrue(start + FirstLeaderWait.patienceNanos(false), () -> processes.hasRoles(nodes))) {
-            comesTrue(start + FirstLeaderWait.patienceNanos(true), () -> processes.leader(nodes) != null);
-        }
-        Optional.ofNullable(processes.leader(nodes))
-                .ifPresent(leader -> generators.tellLeader(nodes.indexOf(leader) + 1));
-        // What the election has cost is no part of the trial.
-        counting.read();
-    }
-
-    private boolean comesTrue(long until, BooleanSupplier condition) throws InterruptedException {
-        return new Settling(processes, nodes, "the group", until).comesTrue(condition);
-    }
-
-    private void awaitStore(StorePlan store) throws InterruptedException {
-        progress.accept("waiting until " + store.name() + " has a leader");
-        new Settling(processes, nodes, store.name(), System.nanoTime() + READY_PATIENCE + 4 * store.timeoutNanos())
-                .awaitLeader();
-        generators.warmUp();
-    }
-
-    private String whyNotReady(String name) {
-        String sentence = name + " did not get ready in time";
-        List<String> words = processes.container(name).lastErrors();
-        return words.isEmpty() ? sentence : sentence + "; its last output: " + words.getLast();
-    }
-
-    private void begin(List<String> names, long start) {
-        names.forEach(
-                name -> processes.commands().begin(name, start, plan.window().intervalNanos()));
-    }
-
     /** Waits until the load generators have no operation in progress, at the latest until this time. */
     private void awaitLoad(RunWorld world, long latest) throws InterruptedException {
         while (world.now() < latest && !(generators.areIdle() && callers.areIdle())) {
@@ -317,10 +247,10 @@ final class Execution {
         progress.accept("testing durability: killing all nodes at once, then reading every key");
         processes.inParallel(nodes, node -> processes.kill(node, "all at once"));
         processes.startStopped(nodes);
-        long until = System.nanoTime() + READY_PATIENCE;
+        long until = System.nanoTime() + RunUp.READY_PATIENCE;
         for (String node : nodes) {
             if (!processes.awaitReady(node, until)) {
-                logbook.addNote(whyNotReady(node) + ".");
+                logbook.addNote(runUp.whyNotReady(node) + ".");
             }
         }
         generators.readEverything(
