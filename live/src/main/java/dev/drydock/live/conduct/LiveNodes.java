@@ -50,7 +50,7 @@ final class LiveNodes implements NodeMeans {
         return membership;
     }
 
-    /** Sets what else is told of the faults of the network. */
+    /** Sets a further listener for network faults. */
     void onImpair(Consumer<Fault.Network> listener) {
         impaired = listener;
     }

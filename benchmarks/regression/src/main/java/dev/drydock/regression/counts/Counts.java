@@ -78,7 +78,7 @@ public record Counts(
         }
         double mean = meanBytes.orElse(0);
         boolean sameMean = OldBytes.nearest(old.meanBytes.orElse(0), mean, true, turns) == mean;
-        // A mean far below the least that the exact bytes stand for is that of a smaller batch in the warm-up.
+        // Old means were per warm-up batch. One far below the exact bytes shows that this batch was smaller.
         boolean ofWarmupBatch = saved != null
                 && old.meanBytes.orElse(0) + MIN_BYTES < (1 - MIN_SHARE) * OldBytes.nearest(saved, 0, false, turns);
         return new Counts(same, varying, sameMean || ofWarmupBatch ? old.meanBytes : meanBytes);

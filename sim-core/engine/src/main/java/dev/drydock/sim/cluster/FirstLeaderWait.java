@@ -40,7 +40,7 @@ public final class FirstLeaderWait {
         return hasRoles ? PATIENCE_NANOS : ROLES_NANOS;
     }
 
-    /** Says that a group waited for this long in vain. */
+    /** Returns the notice for a group that still had no leader after this time. */
     public static String leaderless(String who, long nanos) {
         return who + " had no lasting leader after " + TimeText.seconds(nanos);
     }

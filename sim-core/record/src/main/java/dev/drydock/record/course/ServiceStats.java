@@ -469,7 +469,7 @@ public final class ServiceStats {
                                 Measures.RECOVERED,
                                 "Recovered at the end",
                                 "1 if at least 90% of the requests that arrived in the last tenth of the load succeeded, and"
-                                        + " simulated closed-loop clients lost at most 10% of that time to requests that did not; otherwise, or if it is overloaded, 0."
+                                        + " closed-loop clients lost at most 10% of that time to requests that did not; otherwise, or if it is overloaded, 0."
                                         + " If a server or group that it needs is down, frozen or slowed when the load ends, answers count for only another tenth.")
                         .preferring(Better.HIGHER)
                         .phrased("share of trials that recovered")
