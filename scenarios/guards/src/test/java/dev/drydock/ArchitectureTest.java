@@ -357,9 +357,10 @@ class ArchitectureTest {
     /** Test helpers, and what is called by name: by JMH, TeaVM, rewritten code, another class loader or a page. */
     private static final DescribedPredicate<JavaClass> CALLED_FROM_OUTSIDE = in(List.of(
                     "testing", "bench", "lab.jdk", "spark"))
-            .or(nameMatching(
-                    "dev.drydock.(jvm.rewrite.(Hooks|Waits|LibraryLogger)|jvm.grpc.channel.SimulatedChannels|scenario.LoopEnd"
-                            + "|turns.OwnIterations|turns.Fixtures|cli.view.RecordedRun)"));
+            .or(
+                    nameMatching(
+                            "dev.drydock.(jvm.rewrite.(Hooks|Waits|LibraryLogger)|jvm.grpc.channel.SimulatedChannels|scenario.LoopEnd"
+                                    + "|turns.OwnIterations|turns.Fixtures|turns.LoopBytes|turns.Operations|cli.view.RecordedRun)"));
 
     @ArchTest
     static void everyMemberIsReachedWithoutTests(JavaClasses classes) throws IOException {

@@ -6,7 +6,7 @@ import dev.drydock.live.plan.ProxyPart;
 import dev.drydock.live.plan.StorePlan;
 import dev.drydock.live.plan.SystemPart;
 import dev.drydock.live.system.SystemProcess;
-import dev.drydock.sim.cluster.FirstLeaderWait;
+import dev.drydock.record.course.LeaderPatience;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -61,8 +61,8 @@ record RunUp(
     private void elect() throws InterruptedException {
         long start = System.nanoTime() + LEAD;
         begin(nodes, start);
-        if (comesTrue(start + FirstLeaderWait.patienceNanos(false), () -> processes.hasRoles(nodes))) {
-            comesTrue(start + FirstLeaderWait.patienceNanos(true), () -> processes.leader(nodes) != null);
+        if (comesTrue(start + LeaderPatience.nanos(false), () -> processes.hasRoles(nodes))) {
+            comesTrue(start + LeaderPatience.nanos(true), () -> processes.leader(nodes) != null);
         }
         Optional.ofNullable(processes.leader(nodes))
                 .ifPresent(leader -> generators.tellLeader(nodes.indexOf(leader) + 1));

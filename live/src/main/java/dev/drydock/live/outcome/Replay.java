@@ -15,12 +15,12 @@ import dev.drydock.record.course.ClientProgress;
 import dev.drydock.record.course.GroupBacklog;
 import dev.drydock.record.course.GroupCondition;
 import dev.drydock.record.course.GroupEnding;
+import dev.drydock.record.course.LeaderPatience;
 import dev.drydock.record.course.Leadership;
 import dev.drydock.record.course.OperationCause;
 import dev.drydock.record.course.OperationCauses;
 import dev.drydock.record.course.OperationStats;
 import dev.drydock.record.course.TimelineRecorder;
-import dev.drydock.sim.cluster.FirstLeaderWait;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -168,7 +168,7 @@ final class Replay {
             leadership.markRunning();
             if (earlierNanos() > 0 && leadership.hasRoles() && !leadership.isPresent()) {
                 long waited = earlierNanos() / 1_000_000 * 1_000_000;
-                falseStart = new Beginning(earlierNanos(), List.of(FirstLeaderWait.leaderless("the group", waited)));
+                falseStart = new Beginning(earlierNanos(), List.of(LeaderPatience.exhausted("the group", waited)));
             }
         }
     }
