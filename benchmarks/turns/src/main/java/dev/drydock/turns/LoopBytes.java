@@ -1,7 +1,9 @@
 package dev.drydock.turns;
 
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
@@ -18,6 +20,9 @@ public final class LoopBytes {
     static final Set<Long> WORKERS = ConcurrentHashMap.newKeySet();
 
     static final LongAdder TOTAL = new LongAdder();
+
+    /** For each worker of a turn, the bytes of one of its operations. */
+    static final Queue<Double> OF_WORKERS = new ConcurrentLinkedQueue<>();
 
     private long since;
     private long bytes;
@@ -46,6 +51,17 @@ public final class LoopBytes {
     public static void end() {
         pause();
         TOTAL.add(OF_THREAD.get().bytes);
+    }
+
+    /** Called by each worker after the loop, except for a single shot, in which all do the same number of operations. */
+    static void divideAmong(double operations) {
+        OF_WORKERS.add((double) OF_THREAD.get().bytes / operations);
+    }
+
+    /** Starts to count for a turn. */
+    static void reset() {
+        TOTAL.reset();
+        OF_WORKERS.clear();
     }
 
     private static long allocated() {

@@ -16,6 +16,9 @@ public final class Measured {
     /** True if the processor time includes that of fixtures. */
     boolean withFixtures;
 
+    /** What the mean of all calls of a group has beyond its bytes. */
+    double bytesOfMix;
+
     /** Pages of memory that the process used for the first time in the whole turn. */
     long pageFaults;
 

@@ -40,6 +40,7 @@ public final class Operations {
     /** Rounds down JMH's field of this name. */
     public static long measuredOps(double operations) {
         REST_OF_MEASURED.add(operations % 1);
+        LoopBytes.divideAmong(operations);
         return (long) operations;
     }
 

@@ -31,7 +31,7 @@ final class PartTimes {
     List<Measured.Part> of(BenchmarkParams benchmark, IterationResult result, boolean warmup, double elapsedNanos) {
         List<Measured.Part> parts = new ArrayList<>();
         boolean tails = benchmark.getMode() == Mode.SampleTime && !warmup;
-        if (benchmark.getThreadGroupLabels().size() <= 1) {
+        if (!isGroup(benchmark)) {
             return tails ? List.of(tail(TAIL, benchmark, result.getPrimaryResult())) : parts;
         }
         for (String method : benchmark.getThreadGroupLabels()) {
@@ -46,6 +46,11 @@ final class PartTimes {
             }
         }
         return parts;
+    }
+
+    /** Returns true if the threads of a benchmark call different methods. */
+    static boolean isGroup(BenchmarkParams benchmark) {
+        return benchmark.getThreadGroupLabels().size() > 1;
     }
 
     private Measured.Part tail(String name, BenchmarkParams benchmark, Result<?> result) {

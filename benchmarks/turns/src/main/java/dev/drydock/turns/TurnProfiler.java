@@ -61,7 +61,7 @@ public final class TurnProfiler implements InternalProfiler {
         }
         OwnIterations.beginTurn(iterationNanos, left <= 1);
         Fixtures.reset(benchmark.getThreads());
-        LoopBytes.TOTAL.reset();
+        LoopBytes.reset();
         Operations.reset();
         faultsBefore = PageFaults.count();
         queue.start();
@@ -91,15 +91,21 @@ public final class TurnProfiler implements InternalProfiler {
             return Collections.emptyList(); // The benchmark failed, which JMH reports next.
         }
         boolean warmup = iteration.getType() == IterationType.WARMUP;
+        // The warm-up has a batch size of its own, but its bytes are compared with those of the measurement.
+        double batches = (double) benchmark.getMeasurement().getBatchSize() / iteration.getBatchSize();
+        double ofAllCalls = operations.ofEachMeasured((double) LoopBytes.TOTAL.sum());
+        double ofWorkers = PartTimes.isGroup(benchmark) ? meanOfWorkers(ofAllCalls) : ofAllCalls;
+        // Other threads also work for the operations with which workers wait for each other.
+        double ofOthers = operations.ofEach(Math.max(0, costs.bytes - Fixtures.BYTES.sum()));
         Measured turn = new Measured(
                 warmup,
                 operations.measured,
                 operations.ofEach((double) (costs.cpuNanos - Fixtures.CPU_NANOS.sum())),
                 PartTimes.nanos(benchmark, result.getPrimaryResult().getScore()),
                 operations.ofEach(Math.max(0, queue.nanos - (double) Fixtures.QUEUED_NANOS.sum())),
-                // The warm-up has a batch size of its own, but its bytes are compared with those of the measurement.
-                bytes(operations) * benchmark.getMeasurement().getBatchSize() / iteration.getBatchSize(),
+                (ofWorkers + ofOthers) * batches,
                 OwnCounts.of(benchmark, result, operations));
+        turn.bytesOfMix = (ofAllCalls - ofWorkers) * batches;
         turn.pageFaults = faults;
         turn.threads = benchmark.getThreads();
         turn.withFixtures = Fixtures.perInvocation;
@@ -115,9 +121,11 @@ public final class TurnProfiler implements InternalProfiler {
         return Collections.emptyList();
     }
 
-    /** Bytes of an operation. Other threads also work for the operations with which workers wait for each other. */
-    private double bytes(Operations operations) {
-        double ofOthers = operations.ofEach(Math.max(0, costs.bytes - Fixtures.BYTES.sum()));
-        return operations.ofEachMeasured((double) LoopBytes.TOTAL.sum()) + ofOthers;
+    /** Gives each worker the same weight. The mean of all calls would change with the speed of each method of a group. */
+    private static double meanOfWorkers(double ofAllCalls) {
+        return LoopBytes.OF_WORKERS.stream()
+                .mapToDouble(Double::doubleValue)
+                .average()
+                .orElse(ofAllCalls);
     }
 }

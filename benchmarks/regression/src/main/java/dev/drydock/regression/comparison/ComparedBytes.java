@@ -91,8 +91,16 @@ final class ComparedBytes {
 
     /** Returns true if the saved bytes differ only by how they were measured. */
     private boolean isDueToJmh(Count bytes) {
-        double own = OldBytes.nearest(bytes.before(), bytes.after(), bytes.mean(), lastRound);
-        return saved.withJmh() && seemsStep(bytes) && !seemsStep(new Count(own, bytes.after(), bytes.mean()));
+        double ofMix = lastRound.stream()
+                .filter(turn -> !turn.warmup() && turn.bytes() >= 0)
+                .mapToDouble(ProcessTurn::bytesOfMix)
+                .average()
+                .orElse(0);
+        double now = bytes.after() + ofMix;
+        // The mix of a group's calls varies like a mean.
+        boolean mean = bytes.mean() || Math.abs(ofMix) >= AllocatedBytes.LEAST;
+        double own = OldBytes.nearest(bytes.before(), now, mean, lastRound);
+        return saved.withJmh() && seemsStep(bytes) && !seemsStep(new Count(own, now, mean));
     }
 
     /** Returns true if a history would take a difference for a step, unless it is marked. */

@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 
 /**
@@ -28,9 +29,9 @@ public record Counts(
     public static final String MEAN_BYTES = "meanBytes";
 
     /** The mean has changed if what it has besides the exact bytes has doubled, and grown by this many and this share. */
-    private static final double MIN_BYTES = 8;
+    static final double MIN_BYTES = 8;
 
-    private static final double MIN_SHARE = 0.15;
+    static final double MIN_SHARE = 0.15;
 
     public Counts {
         exact = Collections.unmodifiableSortedMap(new TreeMap<>(exact));
@@ -52,8 +53,9 @@ public record Counts(
      *
      * @param turns of a short process, for the exact counts
      * @param longTurns of a process with a long warm-up, for the mean; empty if there is none
+     * @param bytesOf the bytes of an operation in a turn
      */
-    static Counts of(List<ProcessTurn> turns, List<ProcessTurn> longTurns) {
+    static Counts of(List<ProcessTurn> turns, List<ProcessTurn> longTurns, ToDoubleFunction<ProcessTurn> bytesOf) {
         Counts all = new Counts(new TreeMap<>(), new TreeSet<>());
         List<ProcessTurn> measured =
                 turns.stream().filter(turn -> !turn.warmup()).toList();
@@ -62,37 +64,22 @@ public record Counts(
         }
         SortedMap<String, Double> exact = new TreeMap<>(all.exact);
         measured.stream()
-                .mapToDouble(ProcessTurn::bytes)
+                .mapToDouble(bytesOf)
                 .filter(bytes -> bytes >= 0)
                 .min()
                 .ifPresent(bytes -> exact.put(AllocatedBytes.NAME, (double) Math.round(bytes)));
-        return new Counts(exact, all.varying, mean(longTurns));
-    }
-
-    /** Returns these counts with the {@link OldBytes} of a file in place of the bytes for which those may stand. */
-    Counts asIn(Counts old, List<ProcessTurn> turns) {
-        SortedMap<String, Double> same = new TreeMap<>(exact);
-        Double saved = old.exact.get(AllocatedBytes.NAME);
-        if (saved != null && OldBytes.nearest(saved, steady(), false, turns) == steady()) {
-            same.replace(AllocatedBytes.NAME, saved);
-        }
-        double mean = meanBytes.orElse(0);
-        boolean sameMean = OldBytes.nearest(old.meanBytes.orElse(0), mean, true, turns) == mean;
-        // Old means were per warm-up batch. One far below the exact bytes shows that this batch was smaller.
-        boolean ofWarmupBatch = saved != null
-                && old.meanBytes.orElse(0) + MIN_BYTES < (1 - MIN_SHARE) * OldBytes.nearest(saved, 0, false, turns);
-        return new Counts(same, varying, sameMean || ofWarmupBatch ? old.meanBytes : meanBytes);
+        return new Counts(exact, all.varying, mean(longTurns, bytesOf));
     }
 
     /** The turns of the warm-up are long, so they show rare costs. The highest is left out, with what happens only once. */
-    private static OptionalDouble mean(List<ProcessTurn> turns) {
+    private static OptionalDouble mean(List<ProcessTurn> turns, ToDoubleFunction<ProcessTurn> bytesOf) {
         List<ProcessTurn> used = turns.stream()
                 .filter(ProcessTurn::warmup)
                 .skip(1)
-                .sorted(Comparator.comparingDouble(ProcessTurn::bytes).reversed())
+                .sorted(Comparator.comparingDouble(bytesOf).reversed())
                 .skip(1)
                 .toList();
-        double mean = ProcessTurn.mean(used, ProcessTurn::bytes);
+        double mean = ProcessTurn.mean(used, bytesOf);
         return Double.isFinite(mean) ? OptionalDouble.of(Math.rint(mean)) : OptionalDouble.empty();
     }
 
@@ -156,7 +143,7 @@ public record Counts(
         return meanBytes.orElseThrow() - steady() > before.highestMean() - before.steady();
     }
 
-    private double steady() {
+    double steady() {
         return exact.getOrDefault(AllocatedBytes.NAME, 0.0);
     }
 

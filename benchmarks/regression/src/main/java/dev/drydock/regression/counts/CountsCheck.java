@@ -55,10 +55,9 @@ public final class CountsCheck {
     public CountFinding check(Benchmark benchmark, Fork shortFork, Fork longFork) {
         Optional<Counts> before = accepted.of(benchmark);
         Optional<Counts> withJmh = before.filter(counts -> counts.withJmh() && !accepting);
-        BiFunction<List<ProcessTurn>, List<ProcessTurn>, Counts> count = (turns, longTurns) -> {
-            Counts counts = Counts.of(turns, longTurns);
-            return withJmh.map(old -> counts.asIn(old, turns)).orElse(counts);
-        };
+        BiFunction<List<ProcessTurn>, List<ProcessTurn>, Counts> count =
+                (turns, longTurns) -> withJmh.map(old -> OldCounts.asIn(old, turns, longTurns))
+                        .orElseGet(() -> Counts.of(turns, longTurns, ProcessTurn::bytes));
         try {
             List<ProcessTurn> turns = shortFork.run(benchmark);
             List<ProcessTurn> longTurns = longFork.run(benchmark);

@@ -60,7 +60,8 @@ public record ShortPair(List<ProcessTurn> turns, boolean warm) {
                 turn.withFixtures(),
                 turn.parts(),
                 0,
-                turn.threads());
+                turn.threads(),
+                turn.bytesOfMix());
     }
 
     /** Returns true if each build has several turns. */

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 
 /** Parses the messages of {@link dev.drydock.turns.Turns#report}. */
 final class TurnReports {
-    private static final int FIRST_PART = 11;
+    private static final int FIRST_PART = 12;
 
     private TurnReports() {}
 
@@ -40,6 +40,7 @@ final class TurnReports {
                 Boolean.parseBoolean(words.get(7)),
                 Collections.unmodifiableMap(parts),
                 Long.parseLong(words.get(8)),
-                Integer.parseInt(words.get(9)));
+                Integer.parseInt(words.get(9)),
+                Double.parseDouble(words.get(10)));
     }
 }

@@ -207,7 +207,8 @@ record DrawnBenchmark(
                         false,
                         Map.of(),
                         0,
-                        threads));
+                        threads,
+                        0));
             }
             return turns;
         }

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,7 +54,7 @@ class OldBytesTest {
                     ofJmh > 600 ? Map.of("p99", new ProcessTurn.Part(Double.NaN, 0)) : Map.of();
             long operations = (long) now * length * threads;
             return new ProcessTurn(
-                    side, length > 1, operations, 1, 1, Double.NaN, allocated, Map.of(), false, parts, 0, threads);
+                    side, length > 1, operations, 1, 1, Double.NaN, allocated, Map.of(), false, parts, 0, threads, 0);
         }
     }
 
@@ -158,6 +159,32 @@ class OldBytesTest {
                 .toList();
 
         assertThat(since(result((1096 + 450) / 10.0), turns).changed()).isEmpty();
+    }
+
+    /** A reader that allocates nothing runs beside a writer, and the release saved the mean of their calls. */
+    @Test
+    void aGroupPassesUntilItsWriterAllocatesMore() throws IOException {
+        for (double writes : new double[] {0.001, 0.1, 0.5, 0.9}) {
+            Case old = new Case(240 * writes, 4000, 4000, 2, 450);
+            for (int bytes : new int[] {240, 4000}) {
+                Function<Boolean, ProcessTurn> turn = warmup -> new ProcessTurn(
+                        0, warmup, 8000, 1, 1, 0, bytes / 2.0, Map.of(), false, Map.of(), 0, 2, bytes * (writes - 0.5));
+                CountFinding found = new CountsCheck(counts(old), 25, false)
+                        .check(
+                                BENCHMARK,
+                                any -> List.of(turn.apply(false)),
+                                any -> Collections.nCopies(5, turn.apply(true)));
+                String saved = result(old.saved(1));
+                Compared compared = since(saved, List.of(turn.apply(false)));
+
+                assertThat(found instanceof CountFinding.Changed)
+                        .as("%s", writes)
+                        .isEqualTo(bytes > 240);
+                assertThat(compared.hasWorseCounts()).as("%s", writes).isEqualTo(bytes > 240);
+                assertThat(history(saved, ResultJson.write(compared.result())).steps())
+                        .hasSize(bytes > 240 ? 1 : 0);
+            }
+        }
     }
 
     @Test

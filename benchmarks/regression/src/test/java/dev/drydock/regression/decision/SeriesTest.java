@@ -39,7 +39,7 @@ class SeriesTest {
 
     private static ProcessTurn with(ProcessTurn turn, double cpuNanos, boolean fixtures, Map<String, Part> parts) {
         return new ProcessTurn(
-                turn.side(), false, 1000, cpuNanos, turn.wallNanos(), 0, 0, Map.of(), fixtures, parts, 0, 1);
+                turn.side(), false, 1000, cpuNanos, turn.wallNanos(), 0, 0, Map.of(), fixtures, parts, 0, 1, 0);
     }
 
     @Test

@@ -59,6 +59,8 @@ class LoopBytesTest {
                 for (helper.asked = true; helper.asked; ) Thread.yield();
                 return array();
             }
+            @Benchmark @Group("mixed") public Object read() throws Exception { return after(1, null); }
+            @Benchmark @Group("mixed") public Object write() throws Exception { return after(4, new byte[104]); }
             """;
 
     @TempDir
@@ -81,6 +83,9 @@ class LoopBytesTest {
             24   | array -t 2 -jvmArgs -Djmh.executor=FJP
             24   | array -wmb nothing
             1040 | helped
+            60   | mixed -bm all
+            30   | mixed -tg 3,1
+            180  | mixed -bs 3 -wbs 3
             48   | array -bm all -bs 2 -wbs 2
             96   | array -bm all -bs 4
             2400 | array -bm thrpt,avgt -bs 100 -wbs 100
