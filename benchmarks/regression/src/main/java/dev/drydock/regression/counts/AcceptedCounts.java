@@ -175,7 +175,7 @@ public record AcceptedCounts(int jdk, List<Counted> all) {
      */
     public AcceptedCounts accepting(List<CountFinding> findings, int jdkNow) {
         Map<Benchmark, Counts> counts = new LinkedHashMap<>();
-        on(jdkNow, false).all.forEach(each -> counts.put(each.benchmark(), each.counts()));
+        on(jdkNow, false).all.forEach(each -> counts.putIfAbsent(each.benchmark(), each.counts()));
         for (CountFinding finding : findings) {
             Benchmark benchmark = Counted.withoutMode(finding.benchmark());
             switch (finding) {
@@ -192,7 +192,7 @@ public record AcceptedCounts(int jdk, List<Counted> all) {
         return new AcceptedCounts(jdkNow, now);
     }
 
-    /** Accepted counts of a benchmark. */
+    /** Accepted counts of a benchmark: those of its first line, if a merge has left several. */
     public Optional<Counts> of(Benchmark benchmark) {
         Benchmark sought = Counted.withoutMode(benchmark);
         return all.stream()

@@ -18,6 +18,7 @@ import dev.drydock.regression.turns.JmhCommand;
 import dev.drydock.regression.turns.JmhRace;
 import dev.drydock.regression.turns.Side;
 import dev.drydock.scenario.text.Mistakes;
+import dev.drydock.scenario.text.Visible;
 import dev.drydock.turns.ScenarioPlan;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -136,6 +137,12 @@ final class BenchCounts {
         if (flags.has("e") && isWholeFile() && accepted.all().stream().anyMatch(Counted::isScenario)) {
             text.note("warning: -e does not exclude scenarios; name those to check instead");
         }
+        accepted.all().stream()
+                .filter(each -> !accepted.of(each.benchmark()).equals(Optional.of(each.counts())))
+                .map(each -> Visible.of(each.benchmark().name()))
+                .distinct()
+                .forEach(name -> text.note("warning: " + file + " has conflicting lines for " + name
+                        + ", and only the first counts; --accept removes the others"));
         List<MeasuredScenario> scenarios = scenarios();
         List<String> patterns = patterns();
         boolean hasMethods = !patterns.isEmpty() || (flags.patterns().isEmpty() && !isWholeFile());

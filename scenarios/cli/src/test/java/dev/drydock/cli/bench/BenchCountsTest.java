@@ -119,6 +119,29 @@ class BenchCountsTest {
         assertThat(err.toString().split("\\s")).contains("warning:", flag);
     }
 
+    @Test
+    void ofConflictingLinesTheFirstCountsAndTheOthersAreNamed(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("counts.json"), """
+                {"jdk": %d, "counts": [
+                {"scenario": "merged.yaml", "counts": {"events": 1}},
+                {"scenario": "merged.yaml", "counts": {"events": 2}},
+                {"scenario": "twice.yaml", "counts": {"events": 3}},
+                {"scenario": "twice.yaml", "counts": {"events": 3}}]}
+                """.formatted(Runtime.version().feature()));
+        StringWriter err = new StringWriter();
+        BenchCountsText text =
+                new BenchCountsText(new PrintWriter(new StringWriter()), new PrintWriter(err), List.of());
+        AcceptedCounts read = AcceptedCounts.read(file);
+
+        new BenchCounts(file, false, new BenchFlags(), null, null, text).run();
+
+        assertThat(err.toString()).contains("conflicting lines for merged.yaml").doesNotContain("twice");
+        assertThat(read.accepting(List.of(), read.jdk()).all())
+                .extracting(each -> each.counts().exact().get("events"))
+                .containsExactly(1.0, 3.0);
+    }
+
     private static List<Boolean> wanted(Path file, boolean accept, BenchFlags flags) {
         BenchCounts counts = new BenchCounts(file, accept, flags, null, null, null);
         return Stream.of(Map.of("n", "1"), Map.of("n", "2"), Map.of("n", "1", "m", "1"))
