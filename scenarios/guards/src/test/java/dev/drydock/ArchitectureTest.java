@@ -360,7 +360,7 @@ class ArchitectureTest {
             .or(
                     nameMatching(
                             "dev.drydock.(jvm.rewrite.(Hooks|Waits|LibraryLogger)|jvm.grpc.channel.SimulatedChannels|scenario.LoopEnd"
-                                    + "|turns.OwnIterations|turns.Fixtures|turns.LoopBytes|turns.Operations|cli.view.RecordedRun)"));
+                                    + "|turns.OwnIterations|turns.Fixtures|turns.LoopBytes|turns.WorkerTurn|cli.view.RecordedRun)"));
 
     @ArchTest
     static void everyMemberIsReachedWithoutTests(JavaClasses classes) throws IOException {

@@ -4,8 +4,8 @@ import java.util.List;
 
 /**
  * Bytes in the files of releases before 0.6.0. They include what JMH allocated in a turn, divided among its operations, and a turn
- * counted as 0 if that could be all. The number of operations was not saved, so it is estimated from today's. The bytes of a
- * group are the mean of all its calls.
+ * counted as 0 if that could be all. The number of operations was not saved, so it is estimated from today's. Those of a
+ * group are {@link ProcessTurn#bytesOfAllCalls}.
  */
 public final class OldBytes {
     /** The most that JMH allocated in each thread of a turn, and the same if it sampled times. */
@@ -40,11 +40,6 @@ public final class OldBytes {
                 .anyMatch(part -> part.endsWith("p99"));
         double most = saved + (saved == 0 || mean ? HIDDEN * share : 0);
         return Math.clamp(now, saved - (sampled ? OF_SAMPLES : OF_JMH) * share, most);
-    }
-
-    /** Returns the bytes of an operation in a turn, with a group's methods weighted as in old files. */
-    public static double of(ProcessTurn turn) {
-        return turn.bytes() + turn.bytesOfMix();
     }
 
     /** Returns true if a result of this date leaves out bursts. */

@@ -19,7 +19,7 @@ import java.util.function.ToDoubleFunction;
  * @param parts times besides the score by name: of the methods of a group, and of the tail of sampled times
  * @param pageFaults pages of memory that the process used for the first time in the whole turn; 0 if unknown
  * @param threads number of threads in which JMH calls the benchmark
- * @param bytesOfMix what the mean of all calls of a group has beyond its bytes, which give each thread the same weight
+ * @param bytesOfAllCalls the mean of all calls; differs from the bytes only in a group, where those give each thread the same weight
  */
 public record ProcessTurn(
         int side,
@@ -34,7 +34,7 @@ public record ProcessTurn(
         Map<String, Part> parts,
         long pageFaults,
         int threads,
-        double bytesOfMix) {
+        double bytesOfAllCalls) {
     /** Name of the count of simulated events. */
     public static final String EVENTS = "events";
 
@@ -76,7 +76,7 @@ public record ProcessTurn(
             double queuedNanos,
             double bytes,
             Map<String, Double> counts) {
-        this(side, warmup, operations, cpuNanos, wallNanos, queuedNanos, bytes, counts, false, Map.of(), 0, 1, 0);
+        this(side, warmup, operations, cpuNanos, wallNanos, queuedNanos, bytes, counts, false, Map.of(), 0, 1, bytes);
     }
 
     /** Creates a turn without the time that its threads waited for a processor. */

@@ -1,10 +1,7 @@
 package dev.drydock.turns;
 
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Bytes that JMH's workers allocate in the loop that it times. Around that loop they allocate a few hundred bytes in each turn, for
@@ -19,13 +16,11 @@ public final class LoopBytes {
     /** The ids of the threads that have run the loop. */
     static final Set<Long> WORKERS = ConcurrentHashMap.newKeySet();
 
-    static final LongAdder TOTAL = new LongAdder();
-
-    /** For each worker of a turn, the bytes of one of its operations. */
-    static final Queue<Double> OF_WORKERS = new ConcurrentLinkedQueue<>();
-
     private long since;
     private long bytes;
+
+    /** The bytes when the loop ended. Fixtures go on pausing and resuming while workers wait for each other. */
+    private long ofLoop;
 
     private LoopBytes() {}
 
@@ -50,18 +45,12 @@ public final class LoopBytes {
     /** Called after the loop. */
     public static void end() {
         pause();
-        TOTAL.add(OF_THREAD.get().bytes);
+        OF_THREAD.get().ofLoop = OF_THREAD.get().bytes;
     }
 
-    /** Called by each worker after the loop, except for a single shot, in which all do the same number of operations. */
-    static void divideAmong(double operations) {
-        OF_WORKERS.add((double) OF_THREAD.get().bytes / operations);
-    }
-
-    /** Starts to count for a turn. */
-    static void reset() {
-        TOTAL.reset();
-        OF_WORKERS.clear();
+    /** Returns the bytes of this thread's last loop. */
+    static long ofLastLoop() {
+        return OF_THREAD.get().ofLoop;
     }
 
     private static long allocated() {

@@ -16,8 +16,8 @@ public final class Measured {
     /** True if the processor time includes that of fixtures. */
     boolean withFixtures;
 
-    /** What the mean of all calls of a group has beyond its bytes. */
-    double bytesOfMix;
+    /** Differs from the bytes only in a group. */
+    double bytesOfAllCalls;
 
     /** Pages of memory that the process used for the first time in the whole turn. */
     long pageFaults;
@@ -65,6 +65,7 @@ public final class Measured {
         this.wallNanos = wallNanos;
         this.queuedNanos = queuedNanos;
         this.bytes = bytes;
+        this.bytesOfAllCalls = bytes;
         this.counts = counts;
     }
 }

@@ -1,10 +1,10 @@
 package dev.drydock.turns;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.infra.BenchmarkParams;
-import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.ScalarResult;
 
@@ -14,25 +14,35 @@ final class OwnCounts {
 
     private OwnCounts() {}
 
-    static Map<String, Double> of(BenchmarkParams benchmark, IterationResult result, Operations operations) {
+    /** Divides each count among the operations of the workers that have it. */
+    static Map<String, Double> of(BenchmarkParams benchmark, List<WorkerTurn> workers, Operations operations) {
         Map<String, Double> counts = new HashMap<>();
-        Result<?> primary = result.getPrimaryResult();
-        for (Result<?> secondary : result.getSecondaryResults().values()) {
-            String name = secondary.getLabel();
-            if (secondary instanceof ScalarResult) {
-                // Results of profilers have other units.
-                if (secondary.getScoreUnit().equals("#")) {
-                    counts.put(name, operations.ofEach(secondary.getScore()));
-                }
-            } else if (secondary.getClass() == primary.getClass()
-                    && !benchmark.getThreadGroupLabels().contains(name)) {
+        Map<String, Double> done = new HashMap<>();
+        for (WorkerTurn worker : workers) {
+            totals(benchmark, worker).forEach((name, count) -> {
+                counts.merge(name, count, Double::sum);
+                done.merge(name, worker.all(), Double::sum);
+            });
+        }
+        counts.replaceAll((name, count) -> operations.count(count, done.get(name)));
+        return counts;
+    }
+
+    private static Map<String, Double> totals(BenchmarkParams benchmark, WorkerTurn worker) {
+        Map<String, Double> totals = new HashMap<>();
+        Result<?> primary = worker.results().iterator().next();
+        for (Result<?> result : worker.results()) {
+            String name = result.getLabel();
+            if (result instanceof ScalarResult) {
+                totals.put(name, result.getScore());
+            } else if (result != primary && !benchmark.getThreadGroupLabels().contains(name)) {
                 double ratio = benchmark.getMode() == Mode.Throughput
-                        ? secondary.getScore() / primary.getScore()
-                        : primary.getScore() / secondary.getScore();
-                counts.put(name, operations.ofEach(whole(ratio * operations.measured)));
+                        ? result.getScore() / primary.getScore()
+                        : primary.getScore() / result.getScore();
+                totals.put(name, whole(ratio * worker.measured()));
             }
         }
-        return counts;
+        return totals;
     }
 
     /** Removes the rounding error caused by JMH's division by the time. */

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
@@ -61,8 +62,6 @@ public final class TurnProfiler implements InternalProfiler {
         }
         OwnIterations.beginTurn(iterationNanos, left <= 1);
         Fixtures.reset(benchmark.getThreads());
-        LoopBytes.reset();
-        Operations.reset();
         faultsBefore = PageFaults.count();
         queue.start();
         costs.start();
@@ -86,26 +85,30 @@ public final class TurnProfiler implements InternalProfiler {
         queue.stop();
         OwnIterations.endsNow(); // No thread has asked if there is no teardown.
         long faults = PageFaults.count() - faultsBefore;
-        Operations operations = new Operations(result.getMetadata(), iteration.getBatchSize());
+        List<WorkerTurn> workers = WorkerTurn.take();
+        Operations operations = new Operations(
+                result.getMetadata(),
+                workers,
+                iteration.getBatchSize(),
+                benchmark.getMeasurement().getBatchSize());
         if (result.getRawPrimaryResults().isEmpty() || operations.all == 0) {
             return Collections.emptyList(); // The benchmark failed, which JMH reports next.
         }
         boolean warmup = iteration.getType() == IterationType.WARMUP;
-        // The warm-up has a batch size of its own, but its bytes are compared with those of the measurement.
-        double batches = (double) benchmark.getMeasurement().getBatchSize() / iteration.getBatchSize();
-        double ofAllCalls = operations.ofEachMeasured((double) LoopBytes.TOTAL.sum());
-        double ofWorkers = PartTimes.isGroup(benchmark) ? meanOfWorkers(ofAllCalls) : ofAllCalls;
         // Other threads also work for the operations with which workers wait for each other.
-        double ofOthers = operations.ofEach(Math.max(0, costs.bytes - Fixtures.BYTES.sum()));
+        double ofOthers = operations.count(Math.max(0, costs.bytes - Fixtures.BYTES.sum()), operations.all);
+        double ofAllCalls = ofOthers
+                + operations.count(
+                        workers.stream().mapToDouble(each -> each.bytes).sum(), operations.measured);
         Measured turn = new Measured(
                 warmup,
                 operations.measured,
                 operations.ofEach((double) (costs.cpuNanos - Fixtures.CPU_NANOS.sum())),
                 PartTimes.nanos(benchmark, result.getPrimaryResult().getScore()),
                 operations.ofEach(Math.max(0, queue.nanos - (double) Fixtures.QUEUED_NANOS.sum())),
-                (ofWorkers + ofOthers) * batches,
-                OwnCounts.of(benchmark, result, operations));
-        turn.bytesOfMix = (ofAllCalls - ofWorkers) * batches;
+                PartTimes.isGroup(benchmark) ? bytesOfGroup(workers, operations, ofOthers) : ofAllCalls,
+                OwnCounts.of(benchmark, workers, operations));
+        turn.bytesOfAllCalls = ofAllCalls;
         turn.pageFaults = faults;
         turn.threads = benchmark.getThreads();
         turn.withFixtures = Fixtures.perInvocation;
@@ -121,11 +124,15 @@ public final class TurnProfiler implements InternalProfiler {
         return Collections.emptyList();
     }
 
-    /** Gives each worker the same weight. The mean of all calls would change with the speed of each method of a group. */
-    private static double meanOfWorkers(double ofAllCalls) {
-        return LoopBytes.OF_WORKERS.stream()
-                .mapToDouble(Double::doubleValue)
+    /**
+     * Gives each worker the same weight, because the mean of all calls changes with the speed of each method. Returns NaN if other
+     * threads allocate too, for it is unknown which method they work for.
+     */
+    private static double bytesOfGroup(List<WorkerTurn> workers, Operations operations, double ofOthers) {
+        double mean = workers.stream()
+                .mapToDouble(each -> operations.count((double) each.bytes, each.measured()))
                 .average()
-                .orElse(ofAllCalls);
+                .orElse(0);
+        return ofOthers < 1 ? mean : Double.NaN;
     }
 }

@@ -85,7 +85,7 @@ public final class Turns implements Closeable {
                 Boolean.toString(measured.withFixtures),
                 Long.toString(measured.pageFaults),
                 Integer.toString(measured.threads),
-                Double.toString(measured.bytesOfMix),
+                Double.toString(measured.bytesOfAllCalls),
                 Integer.toString(measured.parts.size())));
         for (Measured.Part part : measured.parts) {
             words.addAll(List.of(part.name, Double.toString(part.nanos), Long.toString(part.operations)));

@@ -9,6 +9,7 @@ import dev.drydock.regression.decision.DecisionRule;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
@@ -26,6 +27,9 @@ final class ComparedBytes {
     private Count saved = new Count(0, 0);
     private List<ProcessTurn> lastRound = List.of();
 
+    /** Whether a group was measured as in its saved {@link OldBytes}, so that the result is of their kind too. */
+    private boolean staysOld;
+
     /** @param margin the relative difference that may be chance */
     ComparedBytes(double margin) {
         before = new ForkBytes(margin);
@@ -42,8 +46,10 @@ final class ComparedBytes {
     /** @param first the side that is side 0 of the round */
     void add(List<ProcessTurn> round, int first) {
         lastRound = round;
-        before.add(round, -first);
-        after.add(round, 1 - first);
+        ToDoubleFunction<ProcessTurn> bytesOf = saved.withJmh() ? ProcessTurn::bytesOfAllCalls : ProcessTurn::bytes;
+        staysOld |= round.stream().anyMatch(turn -> Double.compare(bytesOf.applyAsDouble(turn), turn.bytes()) != 0);
+        before.add(round, -first, bytesOf);
+        after.add(round, 1 - first, bytesOf);
     }
 
     /** Returns the bytes of both builds; empty unless both have some. Means would hide an unclear rise of the lowest turns. */
@@ -57,7 +63,7 @@ final class ComparedBytes {
                         bytes.mean() ? 0 : scatter(),
                         seemsStep(bytes) && changed().isEmpty(),
                         toSave(bytes),
-                        false));
+                        staysOld));
     }
 
     /** Takes the means if the lowest turns miss bursts, or would pass for exact although they differ between forks. */
@@ -91,16 +97,8 @@ final class ComparedBytes {
 
     /** Returns true if the saved bytes differ only by how they were measured. */
     private boolean isDueToJmh(Count bytes) {
-        double ofMix = lastRound.stream()
-                .filter(turn -> !turn.warmup() && turn.bytes() >= 0)
-                .mapToDouble(ProcessTurn::bytesOfMix)
-                .average()
-                .orElse(0);
-        double now = bytes.after() + ofMix;
-        // The mix of a group's calls varies like a mean.
-        boolean mean = bytes.mean() || Math.abs(ofMix) >= AllocatedBytes.LEAST;
-        double own = OldBytes.nearest(bytes.before(), now, mean, lastRound);
-        return saved.withJmh() && seemsStep(bytes) && !seemsStep(new Count(own, now, mean));
+        double own = OldBytes.nearest(bytes.before(), bytes.after(), bytes.mean(), lastRound);
+        return saved.withJmh() && seemsStep(bytes) && !seemsStep(new Count(own, bytes.after(), bytes.mean()));
     }
 
     /** Returns true if a history would take a difference for a step, unless it is marked. */

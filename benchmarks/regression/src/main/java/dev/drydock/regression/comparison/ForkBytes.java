@@ -5,6 +5,7 @@ import dev.drydock.regression.ProcessTurn;
 import dev.drydock.stats.TrimmedMean;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -40,15 +41,15 @@ final class ForkBytes {
     }
 
     /** Adds the measured turns of one side of a round, unless they have no bytes. */
-    void add(List<ProcessTurn> round, int side) {
+    void add(List<ProcessTurn> round, int side, ToDoubleFunction<ProcessTurn> bytesOf) {
         List<ProcessTurn> turns = round.stream()
                 .filter(turn -> !turn.warmup() && turn.side() == side)
                 .toList();
         turns.stream()
-                .mapToDouble(ProcessTurn::bytes)
+                .mapToDouble(bytesOf)
                 .filter(bytes -> bytes >= 0)
                 .min()
-                .ifPresent(lowest -> add(lowest, ProcessTurn.mean(turns, ProcessTurn::bytes)));
+                .ifPresent(lowest -> add(lowest, ProcessTurn.mean(turns, bytesOf)));
     }
 
     /** @param mean NaN if it is unknown */

@@ -14,7 +14,7 @@ final class OldCounts {
 
     /** Returns the counts of these turns, with the bytes of the file in place of those for which they may stand. */
     static Counts asIn(Counts old, List<ProcessTurn> turns, List<ProcessTurn> longTurns) {
-        Counts now = Counts.of(turns, longTurns, OldBytes::of);
+        Counts now = Counts.of(turns, longTurns, ProcessTurn::bytesOfAllCalls);
         SortedMap<String, Double> exact = new TreeMap<>(now.exact());
         Double saved = old.exact().get(AllocatedBytes.NAME);
         if (saved != null && OldBytes.nearest(saved, now.steady(), false, turns) == now.steady()) {

@@ -61,7 +61,7 @@ public record ShortPair(List<ProcessTurn> turns, boolean warm) {
                 turn.parts(),
                 0,
                 turn.threads(),
-                turn.bytesOfMix());
+                Double.NaN);
     }
 
     /** Returns true if each build has several turns. */

@@ -5,8 +5,8 @@ import static dev.drydock.regression.turns.GeneratedClasses.VERSION_AT;
 import dev.drydock.regression.Build;
 import dev.drydock.turns.Fixtures;
 import dev.drydock.turns.LoopBytes;
-import dev.drydock.turns.Operations;
 import dev.drydock.turns.OwnIterations;
+import dev.drydock.turns.WorkerTurn;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -33,7 +33,7 @@ import org.objectweb.asm.Opcodes;
 /**
  * Copies a class that JMH generated for a benchmark, with calls of {@link Fixtures} around those of {@code @Setup} and
  * {@code @TearDown} methods. JMH has no hook for that, and its profilers see a whole iteration. Fixtures of an iteration
- * are called through a {@link FixtureGate}. The measured loop is marked for {@link LoopBytes}, and {@link Operations}
+ * are called through a {@link FixtureGate}. The measured loop is marked for {@link LoopBytes}, and {@link WorkerTurn}
  * counts its operations. The code that JMH times is not changed.
  */
 final class FixtureMarks {
@@ -51,7 +51,10 @@ final class FixtureMarks {
 
     private static final String RESULTS = "org/openjdk/jmh/results/RawResults";
 
-    /** The fields of that class that JMH rounds down, and the methods of {@link Operations} that do so instead. */
+    /** The class in which a worker returns its results. */
+    private static final String TASK = "org/openjdk/jmh/results/BenchmarkTaskResult";
+
+    /** The fields of RawResults that JMH rounds down, and the methods of {@link WorkerTurn} that do so instead. */
     private static final List<String> OPERATIONS = List.of("allOps", "measuredOps");
 
     /** Arguments of a fixture that are only valid during one of JMH's iterations. */
@@ -217,7 +220,7 @@ final class FixtureMarks {
                 @Override
                 public void visitInsn(int opcode) {
                     if (opcode == Opcodes.D2L && OPERATIONS.contains(lastField)) {
-                        FixtureGate.call(mv, Operations.class, lastField, "(D)J");
+                        FixtureGate.call(mv, WorkerTurn.class, lastField, "(D)J");
                     } else {
                         super.visitInsn(opcode);
                     }
@@ -246,6 +249,10 @@ final class FixtureMarks {
                         around(call, LoopBytes.class, "begin", "end");
                     } else if (owner.equals(SAMPLES)) {
                         around(call, LoopBytes.class, "pause", "resume");
+                    } else if (owner.equals(TASK) && method.equals("<init>")) {
+                        call.run();
+                        super.visitInsn(Opcodes.DUP);
+                        FixtureGate.call(mv, WorkerTurn.class, "done", "(L" + TASK + ";)V");
                     } else {
                         call.run();
                     }

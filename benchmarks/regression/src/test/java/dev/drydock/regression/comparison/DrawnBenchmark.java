@@ -208,7 +208,7 @@ record DrawnBenchmark(
                         Map.of(),
                         0,
                         threads,
-                        0));
+                        own * (1 + more)));
             }
             return turns;
         }

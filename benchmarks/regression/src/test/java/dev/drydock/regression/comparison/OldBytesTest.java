@@ -54,7 +54,19 @@ class OldBytesTest {
                     ofJmh > 600 ? Map.of("p99", new ProcessTurn.Part(Double.NaN, 0)) : Map.of();
             long operations = (long) now * length * threads;
             return new ProcessTurn(
-                    side, length > 1, operations, 1, 1, Double.NaN, allocated, Map.of(), false, parts, 0, threads, 0);
+                    side,
+                    length > 1,
+                    operations,
+                    1,
+                    1,
+                    Double.NaN,
+                    allocated,
+                    Map.of(),
+                    false,
+                    parts,
+                    0,
+                    threads,
+                    allocated);
         }
     }
 
@@ -164,11 +176,11 @@ class OldBytesTest {
     /** A reader that allocates nothing runs beside a writer, and the release saved the mean of their calls. */
     @Test
     void aGroupPassesUntilItsWriterAllocatesMore() throws IOException {
-        for (double writes : new double[] {0.001, 0.1, 0.5, 0.9}) {
+        for (double writes : new double[] {0.1, 0.5, 0.95}) {
             Case old = new Case(240 * writes, 4000, 4000, 2, 450);
-            for (int bytes : new int[] {240, 4000}) {
+            for (int bytes : new int[] {240, 300, 4000}) {
                 Function<Boolean, ProcessTurn> turn = warmup -> new ProcessTurn(
-                        0, warmup, 8000, 1, 1, 0, bytes / 2.0, Map.of(), false, Map.of(), 0, 2, bytes * (writes - 0.5));
+                        0, warmup, 8000, 1, 1, 0, bytes / 2.0, Map.of(), false, Map.of(), 0, 2, bytes * writes);
                 CountFinding found = new CountsCheck(counts(old), 25, false)
                         .check(
                                 BENCHMARK,
@@ -181,8 +193,9 @@ class OldBytesTest {
                         .as("%s", writes)
                         .isEqualTo(bytes > 240);
                 assertThat(compared.hasWorseCounts()).as("%s", writes).isEqualTo(bytes > 240);
-                assertThat(history(saved, ResultJson.write(compared.result())).steps())
-                        .hasSize(bytes > 240 ? 1 : 0);
+                String next = ResultJson.write(compared.result());
+                assertThat(since(next, List.of(turn.apply(false))).changed()).isEmpty();
+                assertThat(history(saved, next).steps()).hasSize(bytes > 240 ? 1 : 0);
             }
         }
     }

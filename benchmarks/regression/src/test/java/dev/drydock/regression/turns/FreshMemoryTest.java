@@ -16,7 +16,8 @@ class FreshMemoryTest {
 
     /** A turn of a million operations. */
     private static ProcessTurn turn(int side, boolean warmup, double bytes, long pageFaults) {
-        return new ProcessTurn(side, warmup, 1_000_000, 1, 1, 0, bytes, Map.of(), false, Map.of(), pageFaults, 1, 0);
+        return new ProcessTurn(
+                side, warmup, 1_000_000, 1, 1, 0, bytes, Map.of(), false, Map.of(), pageFaults, 1, bytes);
     }
 
     @Test

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real JMH. Operations are so slow that a single byte of JMH in a turn would show. An array has a header of 16 bytes. */
 @Timeout(600)
@@ -61,6 +60,12 @@ class LoopBytesTest {
             }
             @Benchmark @Group("mixed") public Object read() throws Exception { return after(1, null); }
             @Benchmark @Group("mixed") public Object write() throws Exception { return after(4, new byte[104]); }
+            @Benchmark @Group("fixtures") public Object look(Prepared state) throws Exception { return read(); }
+            @Benchmark @Group("fixtures") public Object change() throws Exception { return write(); }
+            @Benchmark @Group("shared") public Object idle() throws Exception { return read(); }
+            @Benchmark @Group("shared") public Object ask(Helper helper) throws Exception { return helped(helper); }
+            @Benchmark @Group("partly") public Object silent() throws Exception { return read(); }
+            @Benchmark @Group("partly") public Object tell(Events one, Calls other) throws Exception { return counted(one, other); }
             """;
 
     @TempDir
@@ -84,6 +89,8 @@ class LoopBytesTest {
             24   | array -wmb nothing
             1040 | helped
             60   | mixed -bm all
+            60   | fixtures -bm all
+            NaN  | shared
             30   | mixed -tg 3,1
             180  | mixed -bs 3 -wbs 3
             48   | array -bm all -bs 2 -wbs 2
@@ -99,16 +106,26 @@ class LoopBytesTest {
                         race.round(benchmark).stream().map(ProcessTurn::bytes).toList();
 
                 // The JVM allocates in a worker when it loads a class or asks for a compilation.
-                assertThat(turns).as(benchmark.mode()).contains(bytes).allMatch(each -> each >= bytes);
+                assertThat(turns)
+                        .as(benchmark.mode())
+                        .contains(bytes)
+                        .allMatch(each -> Double.compare(each, bytes) >= 0);
             }
         }
     }
 
     /** A turn has time for a few calls, so it ends in the middle of a batch. */
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 49})
-    void countersAreThoseOfAWholeBatch(int batch) {
-        try (JmhRace race = start("counted -bm thrpt,avgt -bs " + batch + " -wbs " + batch)) {
+    @CsvSource(delimiter = '|', textBlock = """
+            1  | counted
+            2  | counted -wbs 2
+            49 | counted -wbs 49
+            3  | counted
+            1  | counted -t 3
+            2  | partly -tg 1,2
+            """)
+    void countersAreThoseOfAWholeBatch(int batch, String words) {
+        try (JmhRace race = start(words + " -bm thrpt,avgt -bs " + batch)) {
             for (Benchmark benchmark : race.benchmarks()) {
                 assertThat(race.round(benchmark))
                         .extracting(ProcessTurn::counts)

@@ -174,8 +174,9 @@ final class BenchCountsText {
                 .map(finding -> labels.of(finding.benchmark()))
                 .toList();
         if (!otherJdk && !uncounted.isEmpty()) {
-            out.println("Bytes are not checked if other threads work for a fixture, or end on a Java before 21: "
-                    + ListText.first(uncounted, EXAMPLES, ", "));
+            out.println(
+                    "Bytes are not checked if other threads work for a fixture or a group, or end on a Java before 21: "
+                            + ListText.first(uncounted, EXAMPLES, ", "));
         }
         if (otherJdk) {
             out.println("Allocated bytes were not checked, because the file has those of JDK " + jdk
