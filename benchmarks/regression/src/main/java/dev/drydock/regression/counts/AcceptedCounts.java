@@ -3,6 +3,7 @@ package dev.drydock.regression.counts;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.files.Gzip;
 import dev.drydock.record.files.PendingFile;
+import dev.drydock.regression.AllocatedBytes;
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.counts.CountFinding.Broken;
 import dev.drydock.regression.counts.CountFinding.Changed;
@@ -93,8 +94,9 @@ public record AcceptedCounts(int jdk, List<Counted> all) {
                 new Counts(
                         exact,
                         varying,
-                        line.has(Counts.MEAN_BYTES)
-                                ? OptionalDouble.of(line.get(Counts.MEAN_BYTES).asDouble())
+                        line.has(AllocatedBytes.MEAN_NAME)
+                                ? OptionalDouble.of(
+                                        line.get(AllocatedBytes.MEAN_NAME).asDouble())
                                 : OptionalDouble.empty(),
                         !scenario && !line.has(WITHOUT_JMH)));
     }
@@ -139,7 +141,7 @@ public record AcceptedCounts(int jdk, List<Counted> all) {
         if (!counted.counts().varying().isEmpty()) {
             line.put("varying", counted.counts().varying());
         }
-        counted.counts().meanBytes().ifPresent(bytes -> line.put(Counts.MEAN_BYTES, shortest(bytes)));
+        counted.counts().meanBytes().ifPresent(bytes -> line.put(AllocatedBytes.MEAN_NAME, shortest(bytes)));
         if (!counted.isScenario() && !counted.counts().withJmh()) {
             line.put(WITHOUT_JMH, true);
         }
@@ -171,7 +173,7 @@ public record AcceptedCounts(int jdk, List<Counted> all) {
 
     /**
      * Returns the counts updated with these findings: new and changed counts replace the old ones, missing benchmarks
-     * are removed.
+     * are removed. Of several lines for one benchmark, the first stays.
      */
     public AcceptedCounts accepting(List<CountFinding> findings, int jdkNow) {
         Map<Benchmark, Counts> counts = new LinkedHashMap<>();
@@ -192,7 +194,7 @@ public record AcceptedCounts(int jdk, List<Counted> all) {
         return new AcceptedCounts(jdkNow, now);
     }
 
-    /** Accepted counts of a benchmark: those of its first line, if a merge has left several. */
+    /** Accepted counts of a benchmark. */
     public Optional<Counts> of(Benchmark benchmark) {
         Benchmark sought = Counted.withoutMode(benchmark);
         return all.stream()

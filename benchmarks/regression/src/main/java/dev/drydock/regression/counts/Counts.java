@@ -25,9 +25,6 @@ import java.util.stream.DoubleStream;
  */
 public record Counts(
         SortedMap<String, Double> exact, SortedSet<String> varying, OptionalDouble meanBytes, boolean withJmh) {
-    /** Name of {@link #meanBytes} among the counts that have changed. */
-    public static final String MEAN_BYTES = "meanBytes";
-
     /** The mean has changed if what it has besides the exact bytes has doubled, and grown by this many and this share. */
     static final double MIN_BYTES = 8;
 
@@ -56,12 +53,9 @@ public record Counts(
      * @param bytesOf the bytes of an operation in a turn
      */
     static Counts of(List<ProcessTurn> turns, List<ProcessTurn> longTurns, ToDoubleFunction<ProcessTurn> bytesOf) {
-        Counts all = new Counts(new TreeMap<>(), new TreeSet<>());
         List<ProcessTurn> measured =
                 turns.stream().filter(turn -> !turn.warmup()).toList();
-        for (ProcessTurn turn : measured) {
-            all = all.and(new Counts(new TreeMap<>(turn.counts()), new TreeSet<>()), 0);
-        }
+        Counts all = countersOf(measured);
         SortedMap<String, Double> exact = new TreeMap<>(all.exact);
         measured.stream()
                 .mapToDouble(bytesOf)
@@ -69,6 +63,15 @@ public record Counts(
                 .min()
                 .ifPresent(bytes -> exact.put(AllocatedBytes.NAME, (double) Math.round(bytes)));
         return new Counts(exact, all.varying, mean(longTurns, bytesOf));
+    }
+
+    /** Returns the counts of these turns without the bytes. */
+    static Counts countersOf(List<ProcessTurn> turns) {
+        Counts all = new Counts(new TreeMap<>(), new TreeSet<>());
+        for (ProcessTurn turn : turns) {
+            all = all.and(new Counts(new TreeMap<>(turn.counts()), new TreeSet<>()), 0);
+        }
+        return all;
     }
 
     /** The turns of the warm-up are long, so they show rare costs. The highest is left out, with what happens only once. */
@@ -121,7 +124,7 @@ public record Counts(
             return old != null && now != null && !differs(name, old, now, margin);
         });
         if (before.meanBytes.isPresent() && meanBytes.orElse(0) > before.highestMean()) {
-            names.add(MEAN_BYTES);
+            names.add(AllocatedBytes.MEAN_NAME);
         }
         return names;
     }

@@ -17,6 +17,9 @@ import java.util.function.IntFunction;
 
 /** Measures benchmarks in short processes, and compares their counts with the accepted ones. */
 public final class CountsCheck {
+    /** Options that switch off the optimizing compiler. The limit of the level needs tiers, which a benchmark may have disabled. */
+    public static final List<String> NOT_OPTIMIZED = List.of("-XX:+TieredCompilation", "-XX:TieredStopAtLevel=1");
+
     /** A change must occur in each of this many processes, otherwise it is considered random. */
     private static final int PROCESSES = 3;
 
@@ -55,9 +58,8 @@ public final class CountsCheck {
     public CountFinding check(Benchmark benchmark, Fork shortFork, Fork longFork) {
         Optional<Counts> before = accepted.of(benchmark);
         Optional<Counts> withJmh = before.filter(counts -> counts.withJmh() && !accepting);
-        BiFunction<List<ProcessTurn>, List<ProcessTurn>, Counts> count =
-                (turns, longTurns) -> withJmh.map(old -> OldCounts.asIn(old, turns, longTurns))
-                        .orElseGet(() -> Counts.of(turns, longTurns, ProcessTurn::bytes));
+        BiFunction<List<ProcessTurn>, List<ProcessTurn>, Counts> count = (turns, longTurns) ->
+                withJmh.map(old -> OldCounts.asIn(old, turns, longTurns)).orElseGet(() -> counted(turns, longTurns));
         try {
             List<ProcessTurn> turns = shortFork.run(benchmark);
             List<ProcessTurn> longTurns = longFork.run(benchmark);
@@ -72,6 +74,14 @@ public final class CountsCheck {
         } catch (BrokenBenchmark e) {
             return new Broken(benchmark, e.getMessage());
         }
+    }
+
+    /** Short processes of a slow benchmark all see the same few calls, so a counter is only accepted if long turns agree too. */
+    private Counts counted(List<ProcessTurn> turns, List<ProcessTurn> longTurns) {
+        Counts counts = Counts.of(turns, longTurns, ProcessTurn::bytes);
+        return accepting
+                ? counts.and(Counts.countersOf(longTurns.stream().skip(1).toList()), 0)
+                : counts;
     }
 
     /** Adds the processes that accepting needs to those that were measured. */
@@ -110,8 +120,9 @@ public final class CountsCheck {
                 names.retainAll(before.changesSince(now, margin));
             }
         }
-        if (names.containsAll(List.of(AllocatedBytes.NAME, Counts.MEAN_BYTES)) && !now.hasMoreBurstsThan(before)) {
-            names.remove(Counts.MEAN_BYTES);
+        if (names.containsAll(List.of(AllocatedBytes.NAME, AllocatedBytes.MEAN_NAME))
+                && !now.hasMoreBurstsThan(before)) {
+            names.remove(AllocatedBytes.MEAN_NAME);
         }
         if (!names.isEmpty()) {
             return new Changed(benchmark, before, now.keeping(before, names), names);

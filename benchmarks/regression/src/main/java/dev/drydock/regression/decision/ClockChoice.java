@@ -63,7 +63,9 @@ record ClockChoice(List<List<ProcessTurn>> rounds, int oldSide, int newSide, boo
     }
 
     private boolean hasSeveralThreads() {
-        return shares().anyMatch(share -> share > SEVERAL_THREADS);
+        // JMH's time of an operation is that of one thread, except for a throughput, so the ratio may not show its
+        // workers.
+        return turns().anyMatch(turn -> turn.threads() > 1) || shares().anyMatch(share -> share > SEVERAL_THREADS);
     }
 
     private Stream<ProcessTurn> turns() {

@@ -98,7 +98,7 @@ final class FixtureMarks {
             Optional<byte[]> copy = marks.copy(name);
             if (copy.isPresent()) {
                 Path file = folder.resolve(name + ".class");
-                Files.createDirectories(file.getParent());
+                GeneratedClasses.copyPackage(classes.getResource(name + ".class"), file.getParent());
                 Files.write(file, copy.get());
             }
             return marks.ofIterations;

@@ -59,6 +59,20 @@ class CountsCheckTest {
     }
 
     @Test
+    void aCounterOfEveryTenthCallIsNotAcceptedAsExact() {
+        for (AcceptedCounts file : List.of(new AcceptedCounts(25, List.of()), accepted(16, 0))) {
+            CountFinding found = new CountsCheck(file, 25, true)
+                    .check(
+                            STEP,
+                            any -> List.of(turn(false, 16, 0)),
+                            any -> List.of(turn(true, 16, 0), turn(true, 16, 0), turn(true, 16, 1 / 3.0)));
+
+            assertThat(file.accepting(List.of(found), 25).of(STEP).orElseThrow().varying())
+                    .containsExactly("events");
+        }
+    }
+
+    @Test
     void acceptingGuardsAsMuchAsANewFile() {
         Counts today =
                 new Counts(new TreeMap<>(Map.of("bytes", 0.0, "events", 7.0)), new TreeSet<>(), OptionalDouble.of(0));

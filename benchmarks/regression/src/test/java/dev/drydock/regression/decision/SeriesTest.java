@@ -77,6 +77,32 @@ class SeriesTest {
                 .isEqualTo(BuildVerdict.NO_DIFFERENCE);
     }
 
+    /** Eight threads share two processors. They waited for 1 before, and compute for 0.6 now. */
+    @Test
+    void threadsThatWaitForEachOtherAreSlowerInEveryMode() {
+        for (int scoredTogether : new int[] {1, 8}) {
+            Series.Answer answer = judge(i -> {
+                ProcessTurn one = i % 2 == 0 ? turn(i, 0.01, 0.99, 0) : turn(i, 0.6, 0, 1.8);
+                return new ProcessTurn(
+                        one.side(),
+                        false,
+                        1000,
+                        one.cpuNanos(),
+                        one.wallNanos() / scoredTogether,
+                        one.queuedNanos(),
+                        0,
+                        Map.of(),
+                        false,
+                        Map.of(),
+                        0,
+                        8,
+                        0);
+            });
+
+            assertThat(answer.deciding().value()).isCloseTo(1.4, within(1e-9));
+        }
+    }
+
     @Test
     void aRareCostThatIsSpreadOverAllOperationsIsNoSlowdown() {
         assertThat(judge(i -> turn(i, i % 2 == 1 ? 1.3 : i % 20 == 0 ? 4 : 1, 0, 0))

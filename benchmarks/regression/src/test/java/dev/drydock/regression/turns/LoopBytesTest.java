@@ -5,13 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.Build;
 import dev.drydock.regression.ProcessTurn;
+import dev.drydock.regression.counts.CountsCheck;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +32,7 @@ class LoopBytesTest {
             }
             @Benchmark public Object nothing() throws Exception { return after(2, null); }
             @Benchmark public Object array() throws Exception { return after(2, new byte[8]); }
+            @Benchmark public int local() { return new int[] {1, 2}[1]; }
             @Benchmark public Object slow() throws Exception { return after(400, new byte[8]); }
             @State(Scope.Thread) public static class Prepared {
                 public Object kept;
@@ -75,7 +80,15 @@ class LoopBytesTest {
 
     @BeforeAll
     static void compile() throws IOException {
-        build = CompiledBenchmarks.build("build", folder, BODY);
+        // A sealed jar is the hardest case for the changed copies of its classes.
+        Path classes =
+                CompiledBenchmarks.build("build", folder, BODY).classPath().getFirst();
+        Path jar = folder.resolve("sealed.jar");
+        Path manifest = Files.writeString(folder.resolve("manifest"), "Sealed: true\n");
+        ToolProvider.findFirst("jar")
+                .orElseThrow()
+                .run(System.out, System.err, "cfm", jar.toString(), manifest.toString(), "-C", classes.toString(), ".");
+        build = new Build("build", CompiledBenchmarks.withJmh(jar));
     }
 
     @ParameterizedTest
@@ -111,6 +124,14 @@ class LoopBytesTest {
                         .contains(bytes)
                         .allMatch(each -> Double.compare(each, bytes) >= 0);
             }
+        }
+    }
+
+    @Test
+    void withoutTheOptimizingCompilerAnObjectCountsEvenIfItDoesNotEscape() {
+        try (JmhRace race = start("local -jvmArgsAppend -XX:-TieredCompilation -jvmArgsPrepend -Xbatch")) {
+            assertThat(race.round(race.benchmarks().getFirst(), List.of(CountsCheck.NOT_OPTIMIZED)))
+                    .allMatch(turn -> turn.bytes() >= 24);
         }
     }
 

@@ -20,6 +20,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -250,7 +251,13 @@ public final class BenchCommand implements Callable<Integer> {
     /** Refuses to let JMH write to the file of an option. */
     private void protect(String option, String file) {
         for (String flag : List.of("o", "rff")) {
-            if (flags.value(flag).filter(output -> isSame(output, file)).isPresent()) {
+            Optional<String> unnamed = flags.value("rf")
+                    .filter(any -> flag.equals("rff"))
+                    .map(format -> "jmh-result." + format.toLowerCase(Locale.ROOT));
+            if (flags.value(flag)
+                    .or(() -> unnamed)
+                    .filter(output -> isSame(output, file))
+                    .isPresent()) {
                 throw new InputException(
                         "-" + flag + " would overwrite the file of " + option + ": choose another name for -" + flag);
             }

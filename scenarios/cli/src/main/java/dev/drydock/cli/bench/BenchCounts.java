@@ -1,5 +1,6 @@
 package dev.drydock.cli.bench;
 
+import static dev.drydock.regression.counts.CountsCheck.NOT_OPTIMIZED;
 import static java.util.function.Predicate.not;
 
 import dev.drydock.cli.given.ScenarioOptions;
@@ -48,7 +49,6 @@ import java.util.stream.Stream;
  * allocates what its code says, however busy the machine is.
  */
 final class BenchCounts {
-    private static final List<String> NOT_OPTIMIZED = List.of("-XX:TieredStopAtLevel=1");
     /** Many benchmarks allocate more as their state grows, so changing these would change accepted counts. */
     private static final List<String> SHORT = List.of("-f", "1", "-wi", "1", "-w", "20ms", "-i", "2", "-r", "20ms");
 
@@ -73,6 +73,10 @@ final class BenchCounts {
     private final Builds builds;
     private final BenchCountsText text;
     private final AcceptedCounts accepted;
+
+    /** Names that have further lines in the file with other counts, as after a merge. */
+    private final List<String> conflicting;
+
     private final List<CountFinding> findings = new ArrayList<>();
 
     /** Provides the build to measure. */
@@ -103,7 +107,13 @@ final class BenchCounts {
         this.scenario = scenario;
         this.builds = builds;
         this.text = text;
-        this.accepted = read();
+        AcceptedCounts lines = read();
+        this.accepted = lines.accepting(List.of(), lines.jdk());
+        this.conflicting = lines.all().stream()
+                .filter(not(accepted.all()::contains))
+                .map(each -> Visible.of(each.benchmark().name()))
+                .distinct()
+                .toList();
     }
 
     private AcceptedCounts read() {
@@ -137,12 +147,8 @@ final class BenchCounts {
         if (flags.has("e") && isWholeFile() && accepted.all().stream().anyMatch(Counted::isScenario)) {
             text.note("warning: -e does not exclude scenarios; name those to check instead");
         }
-        accepted.all().stream()
-                .filter(each -> !accepted.of(each.benchmark()).equals(Optional.of(each.counts())))
-                .map(each -> Visible.of(each.benchmark().name()))
-                .distinct()
-                .forEach(name -> text.note("warning: " + file + " has conflicting lines for " + name
-                        + ", and only the first counts; --accept removes the others"));
+        conflicting.forEach(name -> text.note("warning: " + file + " has conflicting lines for " + name
+                + ", and only the first counts; --accept removes the others"));
         List<MeasuredScenario> scenarios = scenarios();
         List<String> patterns = patterns();
         boolean hasMethods = !patterns.isEmpty() || (flags.patterns().isEmpty() && !isWholeFile());

@@ -80,7 +80,7 @@ final class BenchCountsText {
     }
 
     private static String change(Changed changed, String name) {
-        if (name.equals(Counts.MEAN_BYTES)) {
+        if (name.equals(AllocatedBytes.MEAN_NAME)) {
             double before = changed.before().meanBytes().orElseThrow();
             double now = changed.now().meanBytes().orElseThrow();
             return "allocates " + (now > before ? "more" : "less") + " on average: about " + Quantities.count(before)

@@ -134,9 +134,11 @@ final class BenchText {
 
     private static String part(Compared compared, String name) {
         Change change = compared.result().parts().get(name);
+        // A method has a time in every turn of a build that has it; a tail needs many samples.
+        String why = name.endsWith("p99") ? "too few operations; a larger -i gives more" : "only one build has it";
         return Visible.of(name) + ": "
                 + (change.verdict() == BuildVerdict.NOT_CHECKED
-                        ? "not checked, too few operations; a larger -i gives more"
+                        ? "not checked, " + why
                         : BenchWords.change(change, compared.pairSeconds()));
     }
 

@@ -217,6 +217,7 @@ class BenchComparisonTest {
                         "new.jar --against old.jar | drydock bench --jar new.jar --against old.jar",
                         "--against x --save h -o ./h | -o would overwrite the file of --save",
                         "--against x --save h -rff h | -rff would overwrite the file of --save",
+                        "--against x --save jmh-result.json -rf JSON | choose another name for -rff",
                         "--against h -o h | -o would overwrite the file of --against",
                         "--counts h -o h | -o would overwrite the file of --counts",
                         "--jar h -o h | -o would overwrite the file of --jar",

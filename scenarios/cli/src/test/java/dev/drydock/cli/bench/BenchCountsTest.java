@@ -129,14 +129,15 @@ class BenchCountsTest {
                 {"scenario": "twice.yaml", "counts": {"events": 3}},
                 {"scenario": "twice.yaml", "counts": {"events": 3}}]}
                 """.formatted(Runtime.version().feature()));
+        StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        BenchCountsText text =
-                new BenchCountsText(new PrintWriter(new StringWriter()), new PrintWriter(err), List.of());
+        BenchCountsText text = new BenchCountsText(new PrintWriter(out), new PrintWriter(err), List.of());
         AcceptedCounts read = AcceptedCounts.read(file);
 
         new BenchCounts(file, false, new BenchFlags(), null, null, text).run();
 
         assertThat(err.toString()).contains("conflicting lines for merged.yaml").doesNotContain("twice");
+        assertThat(out.toString()).contains("2 of 2 differ");
         assertThat(read.accepting(List.of(), read.jdk()).all())
                 .extracting(each -> each.counts().exact().get("events"))
                 .containsExactly(1.0, 3.0);

@@ -21,6 +21,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a comparison prints, on a terminal of 80 columns. */
 class BenchTextTest {
@@ -96,8 +98,9 @@ class BenchTextTest {
                 .endsWith("about 18 more pairs (46 min)");
     }
 
-    @Test
-    void aPartThatWasNotCheckedFailsOnlyIfStrict() {
+    @ParameterizedTest
+    @CsvSource({"p99, too few operations", "read, only one build has it"})
+    void aPartThatWasNotCheckedFailsOnlyIfStrict(String part, String why) {
         Change same = change(BuildVerdict.NO_DIFFERENCE, 0, -1, 1, 6, 0);
         ComparedBenchmark result = new ComparedBenchmark(
                 benchmark("A.a"),
@@ -111,13 +114,14 @@ class BenchTextTest {
                 "",
                 "",
                 Optional.empty(),
-                new TreeMap<>(Map.of("p99", change(BuildVerdict.NOT_CHECKED, 0, 0, 0, 0, 0))),
+                new TreeMap<>(Map.of(part, change(BuildVerdict.NOT_CHECKED, 0, 0, 0, 0, 0))),
                 "",
                 0);
         List<BenchmarkOutcome> outcomes =
                 List.of(new Compared(result, NONE, 6, Optional.empty(), List.of(), 9.5, false));
         BenchLabels labels = new BenchLabels(List.of(result.benchmark()));
 
+        assertThat(text(outcomes.getFirst())).contains(part + ": not checked, " + why);
         assertThat(new BenchSummary(outcomes, 0, false, labels, false).exitStatus())
                 .isZero();
         assertThat(new BenchSummary(outcomes, 0, false, labels, true).exitStatus())
