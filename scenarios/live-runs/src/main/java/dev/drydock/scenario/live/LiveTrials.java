@@ -212,7 +212,7 @@ public final class LiveTrials implements TrialRunner {
             BusyMachine machine =
                     new BusyMachine(measurements, collected.use(), material.window(), medianLatency(outcome), cores);
             seen.add(measurements, machine, LatencyBlocks.of(seen.variant(spec), material));
-            return isCut ? undecided(outcome) : outcome;
+            return isCut ? undecided(outcome, collected.stoppedNanos().isPresent()) : outcome;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted during a trial", e);
@@ -229,10 +229,11 @@ public final class LiveTrials implements TrialRunner {
                 .orElse(0.0);
     }
 
-    /** Checks that failed in a trial that was stopped might still have held, so they are undecided. */
-    private static TrialOutcome undecided(TrialOutcome outcome) {
+    /** Checks that were stopped might still have held, so they are undecided. After the load, that is only durability. */
+    private static TrialOutcome undecided(TrialOutcome outcome, boolean duringLoad) {
         List<Verdict> verdicts = outcome.record().verdicts().stream()
                 .map(verdict -> verdict.status() == Verdict.Status.HELD
+                                || !(duringLoad || verdict.name().equals(Checks.DURABLE))
                         ? verdict
                         : Verdict.notChecked(verdict.name(), "not judged: the trial was stopped"))
                 .toList();
