@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * All clients of a group's store. An open loop uses an idle process for each arrival, or a new one, so that a stalled
@@ -92,9 +93,24 @@ public final class StoreLoad extends Generator {
 
     private void begin(ClientProcess process, long code, long intended) {
         loop.begun(intended, loop.now());
-        int key = StoreScript.key(code) == StoreScript.OWN ? process.number() + 1 : StoreScript.key(code);
         long giveUpAt = intended + part.patience().giveUpNanos();
-        clients.begin(process, StoreScript.kind(code), key, intended, giveUpAt);
+        clients.begin(process, StoreScript.kind(code), key(process, code), intended, giveUpAt);
+    }
+
+    private static int key(ClientProcess process, long code) {
+        return StoreScript.key(code) == StoreScript.OWN ? process.number() + 1 : StoreScript.key(code);
+    }
+
+    /** Returns the arrivals that are held back as operations of unknown outcome, each of a process of its own. */
+    private List<StartedOperation> heldBack() {
+        List<StartedOperation> all = new ArrayList<>();
+        for (int arrival : waiting) {
+            ClientProcess process = newProcess(0);
+            long code = script.operations().getFirst().at(arrival);
+            long intended = script.arrivals().at(arrival);
+            all.add(process.begin(StoreScript.kind(code), key(process, code), intended, intended));
+        }
+        return all;
     }
 
     /** Schedules the next operation of a closed-loop process after its think time. */
@@ -173,6 +189,7 @@ public final class StoreLoad extends Generator {
             if (!hasBegun() || proof != null) {
                 throw new IllegalArgumentException("the final reads can be done only once, after the run has begun");
             }
+            clients.operations().addAll(heldBack());
             waiting.clear();
             endArrivals();
             beforeProof = clients.operations().size();
@@ -203,7 +220,10 @@ public final class StoreLoad extends Generator {
     /** Returns all operations at once, in order of their beginning; those in progress with their current state. */
     @Override
     List<ResultLine.Ran> lines(int from) {
-        List<StartedOperation> all = from > 0 ? List.of() : clients.operations();
+        List<StartedOperation> all = from > 0
+                ? List.of()
+                : Stream.concat(clients.operations().stream(), heldBack().stream())
+                        .toList();
         long now = loop.now();
         return IntStream.range(0, all.size())
                 .mapToObj(i -> ResultLine.Ran.of(all.get(i), part.valueBytes(), now, i >= beforeProof))

@@ -2,7 +2,6 @@ package dev.drydock.live.load;
 
 import dev.drydock.live.http.HeaderText;
 import dev.drydock.live.load.ResultLine.Arrived;
-import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.Longs;
 import dev.drydock.live.plan.TrafficPart;
 import dev.drydock.protocol.balance.Ended;
@@ -14,7 +13,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** The clients of a balanced service: requests that arrive at given times, or when the previous one has ended. */
 public final class TrafficLoad extends Generator {
@@ -69,23 +67,24 @@ public final class TrafficLoad extends Generator {
 
     private void send(Due due) {
         long number = asked++;
-        long now = Math.max(due.intended(), loop.now());
-        loop.begun(due.intended(), now);
-        int balancer = (int) script.balancers().around(number);
-        Address to = part.balancers().get(balancer);
+        WorkRequest.Sent sent = sent(due, number);
+        loop.begun(due.intended(), sent.at());
         HeaderText headers = WorkWire.headers(
                 works(number), script.keys().around(number), script.priorities().around(number));
-        WorkRequest.Sent sent = new WorkRequest.Sent(
+        WorkRequest request = new WorkRequest(loop, sent, headers, how -> end(due, how));
+        open.put(sent.id(), request);
+        loop.connections.send(part.balancers().get(sent.balancer()), request);
+    }
+
+    private WorkRequest.Sent sent(Due due, long number) {
+        return new WorkRequest.Sent(
                 SplitMix.mix(part.service().hashCode()) + number,
-                balancer,
+                (int) script.balancers().around(number),
                 due.intended(),
-                now,
+                Math.max(due.intended(), loop.now()),
                 Math.max(due.intended(), part.untilNanos()) + part.patienceNanos(),
                 part.patienceNanos(),
                 false);
-        WorkRequest request = new WorkRequest(loop, sent, headers, how -> end(due, how));
-        open.put(sent.id(), request);
-        loop.connections.send(to, request);
     }
 
     private String works(long number) {
@@ -133,12 +132,18 @@ public final class TrafficLoad extends Generator {
         return ResultLine.Head.of("requests", 0, loop);
     }
 
-    /** Returns all requests at once; those in progress as unanswered. */
+    /** Returns all requests at once; those in progress or held back as unanswered. */
     @Override
     List<Arrived> lines(int from) {
-        return from > 0
-                ? List.of()
-                : Stream.concat(over.stream(), open.values().stream().map(WorkRequest::unanswered))
-                        .toList();
+        if (from > 0) {
+            return List.of();
+        }
+        List<Arrived> all = new ArrayList<>(over);
+        open.values().forEach(request -> all.add(request.unanswered()));
+        long number = asked;
+        for (Due due : waiting) {
+            all.add(sent(due, number++).unanswered(loop.now(), 0));
+        }
+        return all;
     }
 }

@@ -25,7 +25,27 @@ final class WorkRequest extends OutgoingRequest {
      * @param patience how long it waits after its arrival if others need its connection
      * @param byServer true if it ends when its balancer answers, because a fault can keep a server from reading that
      */
-    record Sent(long id, int balancer, long intended, long at, long latest, long patience, boolean byServer) {}
+    record Sent(long id, int balancer, long intended, long at, long latest, long patience, boolean byServer) {
+        /** Returns its line if it is not answered by now. */
+        Arrived unanswered(long now, int attempts) {
+            long age = Math.max(0, now - intended);
+            return line(-1, new WorkWire.WorkAnswer(Ended.TIMED_OUT, age, attempts, null), new Symptom(0, null, null));
+        }
+
+        private Arrived line(long ended, WorkWire.WorkAnswer answer, Symptom symptom) {
+            return new Arrived(
+                    intended,
+                    at,
+                    ended,
+                    answer.how(),
+                    answer.waited(),
+                    answer.attempts(),
+                    answer.server(),
+                    balancer,
+                    symptom,
+                    id);
+        }
+    }
 
     WorkRequest(LoadLoop loop, Sent sent, HeaderText headers, Consumer<Arrived> then) {
         super(
@@ -48,13 +68,13 @@ final class WorkRequest extends OutgoingRequest {
     public void answered(int status, Headers told, byte[] content) {
         WorkWire.WorkAnswer answer = WorkWire.read(status, told);
         long at = sent.byServer() ? WorkWire.answeredAt(told, System.nanoTime()) - loop.machineTime(0) : loop.now();
-        then.accept(line(
+        then.accept(sent.line(
                 Math.max(sent.at(), at), answer, answer.how() == Ended.OK ? null : WorkWire.symptom(status, told)));
     }
 
     @Override
     public void failed(boolean refused) {
-        then.accept(line(
+        then.accept(sent.line(
                 Math.max(sent.at(), loop.now()),
                 new WorkWire.WorkAnswer(Ended.FAILED, 0, 0, null),
                 new Symptom(0, null, Symptom.Broken.of(refused))));
@@ -72,21 +92,6 @@ final class WorkRequest extends OutgoingRequest {
 
     /** Returns its line if no answer comes. */
     Arrived unanswered() {
-        long age = Math.max(0, loop.now() - sent.intended());
-        return line(-1, new WorkWire.WorkAnswer(Ended.TIMED_OUT, age, attempts, null), new Symptom(0, null, null));
-    }
-
-    private Arrived line(long at, WorkWire.WorkAnswer answer, Symptom symptom) {
-        return new Arrived(
-                sent.intended(),
-                sent.at(),
-                at,
-                answer.how(),
-                answer.waited(),
-                answer.attempts(),
-                answer.server(),
-                sent.balancer(),
-                symptom,
-                sent.id());
+        return sent.unanswered(loop.now(), attempts);
     }
 }

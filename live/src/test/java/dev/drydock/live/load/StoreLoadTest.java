@@ -497,4 +497,21 @@ class StoreLoadTest {
                     .noneMatch(read -> read.operation().outcome() == Outcome.OK);
         }
     }
+
+    @Test
+    void operationsThatAreHeldBackArePartOfTheResult() {
+        try (HttpDouble node = new HttpDouble(call -> Answer.NOTHING);
+                StoreLoad load = new StoreLoad(Runs.part(Runs.open(1_003, 1), SECOND, PATIENT, node.address()))) {
+            load.begin(System.nanoTime());
+            Runs.await(load, progress -> progress.waiting() == 3);
+            load.end();
+
+            assertThat(Runs.results(load).operations())
+                    .extracting(Attempted::operation)
+                    .hasSize(1_003)
+                    .allMatch(each -> each.outcome() == Outcome.INFO)
+                    .extracting(each -> each.process())
+                    .doesNotHaveDuplicates();
+        }
+    }
 }

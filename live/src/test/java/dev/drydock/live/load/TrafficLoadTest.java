@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TrafficLoadTest {
 
@@ -211,12 +212,19 @@ class TrafficLoadTest {
         }
     }
 
-    @Test
-    void requestsInProgressArePartOfTheResult() {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void requestsInProgressOrHeldBackArePartOfTheResult(int most) {
         try (HttpDouble balancer = new HttpDouble(call -> Answer.NOTHING);
-                TrafficLoad load = new TrafficLoad(part(open(3, 1), HangGuard.NANOS, balancer.address()))) {
+                TrafficLoad load = new TrafficLoad(new TrafficPart(
+                        "api",
+                        open(3, 1),
+                        HangGuard.NANOS,
+                        List.of(balancer.address()),
+                        HangGuard.NANOS,
+                        new LoadBounds(3, most)))) {
             load.begin(System.nanoTime());
-            Runs.await(load, progress -> progress.outstanding() == 3);
+            Runs.await(load, progress -> progress.outstanding() + progress.waiting() == 3);
 
             assertThat(Runs.results(load).requests())
                     .hasSize(3)
