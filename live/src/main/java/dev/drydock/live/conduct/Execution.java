@@ -134,9 +134,13 @@ final class Execution {
         world.timer(this::endWarmup).arm(window.warmupNanos());
         // First, so that a registry's leader is gone when a server crashes at the same instant.
         Optional<LiveOperator> operator = plan.group().map(group -> start(group, world));
-        plan.serverFaults()
-                .forEach((service, faults) -> faults.start(
-                        world, new LiveServers(service, plan.members(), processes, logbook, counting::read), logbook));
+        // Not yet, because those at time 0 begin at once.
+        world.timer(() -> plan.serverFaults()
+                        .forEach((service, faults) -> faults.start(
+                                world,
+                                new LiveServers(service, plan.members(), processes, logbook, counting::read),
+                                logbook)))
+                .arm(0);
         world.runUntil(window.durationNanos());
         load.end();
         if (operator.filter(one -> isRecovering(one.membership)).isPresent()) {

@@ -2,12 +2,17 @@ package dev.drydock.scenario.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drydock.live.conduct.Conductor;
+import dev.drydock.live.conduct.RunResults;
+import dev.drydock.live.fleet.local.LocalFleet;
+import dev.drydock.live.outcome.ControllerAction;
 import dev.drydock.record.FaultBand;
 import dev.drydock.sim.Simulation;
 import dev.drydock.trial.TrialSpec;
 import dev.drydock.trial.Trials;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the server faults of a simulated trial with those of a live run of the same scenario and seed. */
@@ -50,5 +55,29 @@ class ServerFaultsInBothWorldsTest {
                 .hasSizeGreaterThan(400)
                 .containsExactlyInAnyOrderElementsOf(
                         over(Trials.run(spec, 1, 1).record().faults()));
+    }
+
+    @Test
+    @Tag("process")
+    void aFaultAtTheStartWaitsForIt() throws InterruptedException {
+        TrialSpec spec = LiveTrialPlans.lasting("1s", """
+                measure: { warmup: 0s }
+                services:
+                  api:
+                    traffic: { arrivals: { constant: 10/s } }
+                    work: 1ms
+                    balancer: { policy: random }
+                    servers: { faults: [{ at: 0s, slow: s1 }] }
+                """);
+        LiveTrialPlan plan = new LiveTrialPlan(spec, 1, LiveTrialPlanTest.OPTIONS);
+        try (LocalFleet fleet = new LocalFleet(List.of(), note -> {})) {
+            Conductor conductor = new Conductor(fleet, step -> {});
+            RunResults results =
+                    conductor.run(plan.plan(conductor.open(plan.processes())), (members, containers, token) -> {});
+
+            assertThat(results.actions())
+                    .anyMatch(action -> action.what() == ControllerAction.What.FAULT)
+                    .allMatch(action -> action.nanos() >= results.startNanos());
+        }
     }
 }

@@ -158,7 +158,7 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> {
             if (at == 0) {
                 series.begin();
             } else if (at < end) {
-                series.timer.arm(at);
+                series.timer.arm(Math.max(0, at - world.now()));
             }
         }
     }
