@@ -19,6 +19,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.RunRecordBuilder;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.course.LowerBounds;
 import dev.drydock.record.files.LiveFiles;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.block.Screen;
@@ -186,6 +187,27 @@ class LiveVerdictTest {
         assertThat(LiveAnswer.of(unended, single(compared(Measures.LEADERLESS_MEAN, 1.5, 0, Status.UNDECIDED)))
                         .orElseThrow())
                 .contains(" was 1.50 ms or more in the live run; the trial ended too early");
+    }
+
+    @Test
+    void aSimulatedLowerBoundIsNotStatedAsAValue() {
+        Compared plain = compared("write.p99", 0.5, 0.03, Status.OUTSIDE);
+        LiveComparison comparison = single(new Compared(
+                plain.name(),
+                plain.unit(),
+                LowerBounds.of(plain.simulated()),
+                plain.measured(),
+                plain.basis(),
+                plain.apart(),
+                plain.tolerance(),
+                plain.status(),
+                List.of()));
+        Screen screen = new Screen(new TextStyle(false, true, 300));
+        new LiveText(RUN, comparison).addAll(screen);
+
+        assertThat(LiveAnswer.of(RUN, comparison).orElseThrow())
+                .endsWith(" in the live run and 1.00 ms or more in the simulation.");
+        assertThat(screen.render()).containsOnlyOnce("≥").contains("≥ 1.00 ms");
     }
 
     @Test

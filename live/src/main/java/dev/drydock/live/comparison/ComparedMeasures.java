@@ -11,6 +11,7 @@ import dev.drydock.record.Measure.Unit;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.record.course.LowerBounds;
 import dev.drydock.stats.Intervals;
 import dev.drydock.stats.Resolution;
 import dev.drydock.stats.Samples;
@@ -115,20 +116,28 @@ final class ComparedMeasures {
         ComparedSide right = outage(ComparedSide.median(ours, theirs, confidence));
         boolean complete = Stream.concat(ofModel.stream(), ofLive.stream()).allMatch(AfterFault::ended);
         return judged(
-                new Named(name, Unit.NANOSECONDS, middle(theirs), middle(ours)),
+                new Named(name, Unit.NANOSECONDS, middle(theirs, ofModel), middle(ours, ofLive)),
                 left,
                 right,
                 tolerances.ofLeaderlessMedian(),
                 complete);
     }
 
-    private Estimate middle(Samples times) {
-        return Intervals.median(times, confidence);
+    /** Longer times that have not ended cannot move a median. */
+    private Estimate middle(Samples times, List<AfterFault> of) {
+        Estimate median = Intervals.median(times, confidence);
+        boolean mayGrow = of.stream()
+                .anyMatch(each -> !each.ended() && each.leaderlessNanos() <= times.ranked(times.size() / 2 + 1));
+        return mayGrow ? LowerBounds.of(median) : median;
+    }
+
+    private static Estimate value(MeasureSummary summary) {
+        return summary.hasLowerBounds() ? LowerBounds.of(summary.mean()) : summary.mean();
     }
 
     private Compared compared(MeasureSummary theirs, MeasureSummary ours, double tolerance) {
         Measure measure = ours.measure();
-        Named named = new Named(measure.name(), measure.unit(), theirs.mean(), ours.mean());
+        Named named = new Named(measure.name(), measure.unit(), value(theirs), value(ours));
         boolean complete =
                 IncompleteMeasures.isComplete(simulated, theirs) && IncompleteMeasures.isComplete(measured, ours);
         return judged(named, mean(theirs, ours), live(measure, mean(ours, theirs)), tolerance, complete);
@@ -177,7 +186,9 @@ final class ComparedMeasures {
         boolean enough = Differences.areEnough(simulated.trialsDone(), measured.trialsDone());
         Optional<Estimate> apart = Differences.of(left, right, basis, confidence)
                 .map(each -> enough ? each : Differences.withoutInterval(each.value(), confidence));
+        Estimate smaller = named.simulated().value() < named.measured().value() ? named.simulated() : named.measured();
         Status status = apart.map(each -> Differences.status(each, basis, tolerance))
+                .filter(each -> !LowerBounds.includes(smaller))
                 .filter(each -> complete || each != Status.INSIDE)
                 .orElse(Status.UNDECIDED);
         return new Compared(

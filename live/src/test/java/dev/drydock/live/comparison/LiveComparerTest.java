@@ -18,7 +18,9 @@ import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.record.VariantRecordBuilder;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.course.LowerBounds;
 import dev.drydock.record.files.LiveFiles;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.stats.Summaries;
@@ -30,11 +32,14 @@ import java.util.Map;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.apache.commons.math3.stat.inference.KolmogorovSmirnovTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LiveComparerTest {
     private static final String BUSY = "The machine was too busy for this run.";
@@ -148,6 +153,40 @@ class LiveComparerTest {
         assertThat(List.of(cut.measures().getFirst(), cut.faults().getFirst()))
                 .allMatch(each ->
                         each.status() == Status.UNDECIDED && each.apart().low() < 1);
+    }
+
+    /** The simulated value is 100 in each case. */
+    @ParameterizedTest
+    @CsvSource({"true, 300, UNDECIDED", "true, 30, OUTSIDE", "false, 30, UNDECIDED", "false, 300, OUTSIDE"})
+    void aLowerBoundDecidesOnlyIfItIsTheLargerValue(boolean isSimulated, double live, Status status) {
+        Compared compared = new ComparedMeasures(
+                        leaderless(100, isSimulated),
+                        leaderless(live, !isSimulated),
+                        List.of(),
+                        Tolerances.DEFAULT,
+                        0.95,
+                        false,
+                        Long.MAX_VALUE)
+                .measures()
+                .getLast();
+
+        assertThat(compared.status()).isEqualTo(status);
+        assertThat(LowerBounds.includes(compared.simulated())).isEqualTo(isSimulated);
+        assertThat(LowerBounds.includes(compared.measured())).isEqualTo(!isSimulated);
+    }
+
+    private static VariantRecord leaderless(double millis, boolean unended) {
+        MeasureSummary summary = Summaries.summarise(
+                Measures.named(Measures.LEADERLESS_TOTAL).orElseThrow(),
+                Stream.of(0.98, 0.99, 1.0, 1.01, 1.02)
+                        .map(each -> each * millis * 1e6)
+                        .toList(),
+                unended ? List.of(4) : List.of(),
+                Double.POSITIVE_INFINITY,
+                0.95);
+        return VariantRecordBuilder.builder(new Runs(1, 1).variant(new TreeMap<>(), 5))
+                .summary(List.of(summary))
+                .build();
     }
 
     private static Status throughput(VariantRecord simulated, VariantRecord live, double... trials) {

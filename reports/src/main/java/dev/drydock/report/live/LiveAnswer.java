@@ -8,6 +8,7 @@ import dev.drydock.record.LiveComparison.Compared;
 import dev.drydock.record.LiveComparison.Status;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.course.LowerBounds;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.verdict.Finding;
 import dev.drydock.verdict.LiveMeasure;
@@ -60,7 +61,7 @@ public final class LiveAnswer {
                 .map(each -> key.measure().phrase() + " was "
                         + Quantities.format(each.measured().value(), each.unit())
                         + " in the live run and "
-                        + Quantities.format(each.simulated().value(), each.unit())
+                        + simulated(each)
                         + " in the simulation"
                         + (key.variants().size() > 1 || !key.everywhere() ? ", for one variant." : "."));
     }
@@ -76,13 +77,9 @@ public final class LiveAnswer {
             if (unended && only.status() != Status.OUTSIDE) {
                 return measured + "; the trial ended too early to compare it with the simulation.";
             }
-            return LiveWords.isVague(only)
-                    ? measured + " and " + Quantities.format(only.simulated().value(), only.unit())
-                            + " in the simulation."
-                    : measured + ", "
-                            + apart(only) + " the simulated "
-                            + Quantities.format(only.simulated().value(), only.unit())
-                            + interval(only) + ".";
+            return LiveWords.isVague(only) || LowerBounds.includes(only.simulated())
+                    ? measured + " and " + simulated(only) + " in the simulation."
+                    : measured + ", " + apart(only) + " the simulated " + simulated(only) + interval(only) + ".";
         }
         DoubleSummaryStatistics apart =
                 all.stream().mapToDouble(each -> each.apart().value()).summaryStatistics();
@@ -99,7 +96,17 @@ public final class LiveAnswer {
                 + (isRatio
                         ? " was " + range + " times the simulated value"
                         : " differed from the simulated value by " + range + " points")
-                + (ends.size() == 1 ? " in every variant." : ", depending on the variant.");
+                + (ends.size() == 1 ? " in every variant." : ", depending on the variant.")
+                + (all.stream()
+                                .flatMap(each -> Stream.of(each.simulated(), each.measured()))
+                                .anyMatch(LowerBounds::includes)
+                        ? " Some values are lower bounds."
+                        : "");
+    }
+
+    private static String simulated(Compared compared) {
+        return Quantities.format(compared.simulated().value(), compared.unit())
+                + (LowerBounds.includes(compared.simulated()) ? " or more" : "");
     }
 
     /** States the difference, to be followed by the simulated value, such as {@code 4.2 % higher than}. */

@@ -4,6 +4,7 @@ import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Block;
 import dev.drydock.record.Cell;
 import dev.drydock.record.Column;
+import dev.drydock.record.Estimate;
 import dev.drydock.record.LiveComparison.Compared;
 import dev.drydock.record.LiveComparison.OfVariant;
 import dev.drydock.record.LiveComparison.Ranking;
@@ -11,8 +12,10 @@ import dev.drydock.record.LiveRecord.Sampled;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.course.LowerBounds;
 import dev.drydock.report.block.Cells;
 import dev.drydock.report.block.Tables;
+import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Titles;
 import dev.drydock.verdict.LiveMeasure;
@@ -92,8 +95,8 @@ final class LiveTables {
     static List<Cell> row(Cell name, Compared compared) {
         return List.of(
                 name,
-                Cell.of(Quantities.value(compared.simulated(), compared.unit())),
-                Cell.of(Quantities.value(compared.measured(), compared.unit())),
+                cell(compared.simulated(), compared.unit()),
+                cell(compared.measured(), compared.unit()),
                 Cell.of(LiveWords.apart(compared)),
                 Cell.of(LiveWords.isVague(compared) ? "" : LiveWords.interval(compared)),
                 Cell.of(LiveWords.tolerance(compared)),
@@ -101,6 +104,13 @@ final class LiveTables {
                         ? Cell.of("both 0")
                         : Cells.judged(
                                 LiveWords.verdict(compared.status()), Cell.of(LiveWords.word(compared.status()))));
+    }
+
+    private static Cell cell(Estimate value, Measure.Unit unit) {
+        return Cell.of(
+                LowerBounds.includes(value)
+                        ? Means.AT_LEAST + Quantities.format(value.value(), unit)
+                        : Quantities.value(value, unit));
     }
 
     static List<Block> ranking(Ranking ranking) {
