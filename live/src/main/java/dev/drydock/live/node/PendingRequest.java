@@ -64,7 +64,5 @@ abstract class PendingRequest {
 
     abstract void givenUp(String why);
 
-    void refusedAsHalted(String reason) {
-        answered(new Reply.Refused(reason));
-    }
+    abstract void refusedAsHalted(String reason);
 }

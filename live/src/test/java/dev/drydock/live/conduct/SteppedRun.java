@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.live.fleet.ProcessAddress;
 import dev.drydock.live.fleet.ProcessFleet;
-import dev.drydock.live.outcome.LiveOutcome;
-import dev.drydock.live.outcome.TrialData;
+import dev.drydock.live.outcome.PlainTrial;
 import dev.drydock.live.service.HangGuard;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.course.Window;
@@ -80,23 +79,8 @@ public final class SteppedRun implements AutoCloseable {
     public TrialRecord record() {
         List<String> nodes = plan.group().map(RunPlan.Group::names).orElse(List.of());
         Window window = new Window(0, System.nanoTime() - began, HangGuard.NANOS);
-        return LiveOutcome.of(new TrialData(
-                        1,
-                        1,
-                        began,
-                        window,
-                        nodes,
-                        nodes,
-                        output.all(),
-                        log.actions(),
-                        Optional.empty(),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        0,
-                        Optional.empty(),
-                        TrialData.Layout.NONE,
-                        List.of()))
+        return new PlainTrial(began, window, output.all(), log.actions())
+                .ofNodes(nodes)
                 .trial()
                 .record();
     }

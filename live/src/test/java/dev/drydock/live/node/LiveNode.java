@@ -66,6 +66,11 @@ final class LiveNode implements DriverContract.DrivenNode, NodeJournal, Transpor
 
             @Override
             void givenUp(String why) {}
+
+            @Override
+            void refusedAsHalted(String reason) {
+                left.accept(request.id());
+            }
         });
     }
 

@@ -29,6 +29,11 @@ class WaitingRequestsTest {
             void givenUp(String why) {
                 heard.add(who + " given up");
             }
+
+            @Override
+            void refusedAsHalted(String reason) {
+                heard.add(who + " refused");
+            }
         };
     }
 

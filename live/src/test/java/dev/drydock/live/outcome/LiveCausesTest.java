@@ -369,34 +369,10 @@ class LiveCausesTest {
     private TrialRecord service(String states, Request... requests) {
         action(1_000, ControllerAction.What.CONDITION, "api-s2", states);
         action(2_000, ControllerAction.What.CONDITION, "api-s2", ServerState.WELL.name());
-        List<TrialData.Server> servers = List.of(new TrialData.Server("api-s1", 1), new TrialData.Server("api-s2", 1));
-        TrialData.Served served = new TrialData.Served(
-                "api",
-                List.of(requests),
-                servers,
-                List.of("api-b1"),
-                requests.length,
-                0,
-                Optional.empty(),
-                TrialData.Calls.NONE,
-                tooMuch -> List.of());
-        return LiveOutcome.of(new TrialData(
-                        1,
-                        1,
-                        BEGAN,
-                        WINDOW,
-                        List.of(),
-                        List.of(),
-                        events,
-                        actions,
-                        Optional.empty(),
-                        List.of(served),
-                        List.of(),
-                        List.of(),
-                        0,
-                        Optional.empty(),
-                        TrialData.Layout.NONE,
-                        List.of()))
+        TrialData.Served served =
+                PlainTrial.api(List.of(requests), new TrialData.Server("api-s1", 1), new TrialData.Server("api-s2", 1));
+        return new PlainTrial(BEGAN, WINDOW, events, actions)
+                .ofServices(List.of(), served)
                 .trial()
                 .record();
     }

@@ -74,23 +74,8 @@ class LiveOutcomeTest {
         List<LiveEvent> events = List.of(
                 new LiveEvent(0, "n1", LiveEvent.What.STARTED, "", 0),
                 new LiveEvent(1, "n1", LiveEvent.What.ROLE, role, 1));
-        return LiveOutcome.of(new TrialData(
-                        1,
-                        7,
-                        BEGAN,
-                        WINDOW,
-                        List.of("n1"),
-                        List.of("n1"),
-                        events,
-                        List.of(),
-                        Optional.empty(),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        0,
-                        Optional.empty(),
-                        TrialData.Layout.NONE,
-                        List.of()))
+        return new PlainTrial(BEGAN, WINDOW, events, List.of())
+                .ofNodes(List.of("n1"))
                 .trial()
                 .record();
     }
@@ -264,16 +249,7 @@ class LiveOutcomeTest {
         }
         requests.add(new Request(500, 520, Ended.REJECTED, 0, 2, Optional.empty(), 0, PATIENCE_NANOS));
         requests.add(new Request(980, Long.MAX_VALUE, Ended.TIMED_OUT, 0, 1, Optional.empty(), 0, PATIENCE_NANOS));
-        Served api = new Served(
-                "api",
-                requests,
-                List.of(new Server("api-s1", 1), new Server("api-s2", 2)),
-                List.of("api-b1"),
-                requests.size(),
-                0,
-                Optional.empty(),
-                TrialData.Calls.NONE,
-                tooMuch -> List.of());
+        Served api = PlainTrial.api(requests, new Server("api-s1", 1), new Server("api-s2", 2));
         List<CounterReading> counted = List.of(
                 counted(
                         "api-s1",
@@ -286,24 +262,8 @@ class LiveOutcomeTest {
                         1_000,
                         Map.of("busy.nanos", 450L, "requests", 4L, "present.nanos", 450L, "wasted.nanos", 90L)),
                 counted("api-b1", 1_000, Map.of("probes", 24L)));
-        TrialData data = new TrialData(
-                1,
-                7,
-                BEGAN,
-                WINDOW,
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                Optional.empty(),
-                List.of(api),
-                List.of(),
-                counted,
-                0,
-                Optional.empty(),
-                TrialData.Layout.NONE,
-                List.of());
-        TrialOutcome outcome = LiveOutcome.of(data).trial();
+        LiveOutcome well = new PlainTrial(BEGAN, WINDOW, List.of(), List.of()).ofServices(counted, api);
+        TrialOutcome outcome = well.trial();
         Map<String, Double> measures = outcome.record().measures();
         assertThat(measures)
                 .containsEntry(Measures.SOJOURN + ".max", 30.0)
@@ -322,28 +282,12 @@ class LiveOutcomeTest {
 
         List<ControllerAction> pause =
                 List.of(new ControllerAction(BEGAN + 500, ControllerAction.What.PAUSED, "api-s2", "", null, 0));
-        TrialData paused = new TrialData(
-                1,
-                7,
-                BEGAN,
-                WINDOW,
-                List.of(),
-                List.of(),
-                List.of(),
-                pause,
-                Optional.empty(),
-                List.of(api),
-                List.of(),
-                counted,
-                0,
-                Optional.empty(),
-                TrialData.Layout.NONE,
-                List.of());
-        assertThat(LiveOutcome.of(paused).trial().record().measures())
+        LiveOutcome paused = new PlainTrial(BEGAN, WINDOW, List.of(), pause).ofServices(counted, api);
+        assertThat(paused.trial().record().measures())
                 .containsKey(Measures.ERRORS)
                 .doesNotContainKeys(Measures.UTILISATION, Measures.IMBALANCE, Measures.WASTED_WORK);
-        assertThat(LiveOutcome.of(paused).notes()).singleElement().asString().contains("of api was frozen");
-        assertThat(LiveOutcome.of(data).notes()).isEmpty();
+        assertThat(paused.notes()).singleElement().asString().contains("of api was frozen");
+        assertThat(well.notes()).isEmpty();
     }
 
     @Test

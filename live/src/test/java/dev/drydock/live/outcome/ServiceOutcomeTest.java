@@ -65,23 +65,8 @@ class ServiceOutcomeTest {
     }
 
     private TrialOutcome outcome(Served... services) {
-        return LiveOutcome.of(new TrialData(
-                        1,
-                        1,
-                        0,
-                        new Window(0, END * MILLI, 500 * MILLI),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        actions,
-                        Optional.empty(),
-                        List.of(services),
-                        List.of(),
-                        readings,
-                        0,
-                        Optional.empty(),
-                        TrialData.Layout.NONE,
-                        List.of()))
+        return new PlainTrial(0, new Window(0, END * MILLI, 500 * MILLI), List.of(), actions)
+                .ofServices(readings, services)
                 .trial();
     }
 
