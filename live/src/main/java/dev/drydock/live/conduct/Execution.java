@@ -236,6 +236,13 @@ final class Execution {
                 membership.possible().stream()
                         .map(members -> members.stream().map(NodeId::toString).collect(Collectors.joining(" ")))
                         .collect(Collectors.joining(",")));
+        logbook.log(
+                What.LEARNERS,
+                "-",
+                plan.group().orElseThrow().learners().stream()
+                        .filter(membership::isLearner)
+                        .map(NodeId::toString)
+                        .collect(Collectors.joining(" ")));
         generators.updateMembers(membership);
     }
 

@@ -39,6 +39,8 @@ public record ControllerAction(
         HEALING,
         /** From now on the members may be those of each list in the text. Commas separate lists, and spaces nodes. */
         MEMBERS,
+        /** From now on the learners are the nodes in the text, which spaces separate. */
+        LEARNERS,
         /** The operator's next request asks the leader to go. */
         HANDOVER,
         /** The operator sent a request. */

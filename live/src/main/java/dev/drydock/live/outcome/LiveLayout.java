@@ -25,11 +25,13 @@ final class LiveLayout implements GroupCondition.Layout {
     /** Those without regard to a change in progress. */
     List<List<String>> settled;
 
+    /** Those that have been neither promoted nor removed. */
+    List<String> learners;
+
     private final List<String> nodes;
-    private final List<NodeId> learners;
 
     LiveLayout(List<String> nodes, List<String> members, List<NodeId> learners) {
-        this.learners = learners;
+        this.learners = learners.stream().map(NodeId::toString).toList();
         this.nodes = nodes;
         this.memberships = List.of(members);
         this.settled = memberships;
@@ -56,7 +58,7 @@ final class LiveLayout implements GroupCondition.Layout {
 
     @Override
     public boolean isLearner(int node) {
-        return learners.contains(new NodeId(node + 1)) && !isMember(node);
+        return learners.contains(nodes.get(node));
     }
 
     @Override

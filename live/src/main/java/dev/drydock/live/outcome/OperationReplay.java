@@ -20,16 +20,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Replays the failed attempts of a live trial's operations, beside the events of the group, to find their causes. */
 final class OperationReplay {
+    private static final Set<OperationCause> MAY_BE_ANSWERED = Set.of(
+            OperationCause.ANSWER, OperationCause.FAULT, OperationCause.NODE_FROZEN, OperationCause.NODE_CUT_OFF);
+
     private final OperationCauses causes;
     private final GroupCondition condition;
     private final Supplier<Optional<String>> fault;
     private final Queue<Step> steps = new ArrayDeque<>();
-    private final IdentityHashMap<Attempted, Setbacks> underWay = new IdentityHashMap<>();
+    private final IdentityHashMap<Attempted, Open> underWay = new IdentityHashMap<>();
 
     /** The times of the operations that did more than wait for an answer. */
     private final IdentityHashMap<Attempted, Map<OperationCause, Long>> heldUp = new IdentityHashMap<>();
@@ -37,6 +41,24 @@ final class OperationReplay {
     private boolean cutShort;
 
     private record Step(Attempted of, FailedAttempts attempts) {}
+
+    /** An operation that has had a setback. */
+    private static final class Open {
+        final Setbacks setbacks;
+
+        /** When its present attempt was sent. */
+        long sent;
+
+        /** Its first attempt that timed out at a node which may still answer it; or null. */
+        Pending earlier;
+
+        Open(Setbacks setbacks, long sent) {
+            this.setbacks = setbacks;
+            this.sent = sent;
+        }
+    }
+
+    private record Pending(int node, long sent, OperationCause cause) {}
 
     /** @param fault supplies one of the {@link LiveLayout#faults} */
     OperationReplay(OperationCauses causes, List<Attempted> operations, Supplier<Optional<String>> fault) {
@@ -53,20 +75,36 @@ final class OperationReplay {
     void advance(long now) {
         while (!steps.isEmpty() && steps.peek().attempts().untilNanos() <= now) {
             Step step = steps.remove();
-            Setbacks setbacks = underWay.computeIfAbsent(step.of(), this::begin);
+            Open open = underWay.computeIfAbsent(
+                    step.of(), of -> new Open(begin(of), of.operation().invokedNanos()));
+            Setbacks setbacks = open.setbacks;
             FailedAttempts attempts = step.attempts();
             long until = attempts.untilNanos();
             if (attempts.how() == FailedAttempts.How.EXPIRED) {
                 causes.expired(until - step.of().operation().intendedNanos());
             } else if (attempts.how().isTimeout()) {
-                setbacks.timedOut(ofTimeout(attempts), until);
+                timedOut(open, attempts);
             } else {
                 setbacks.turnedAway(ofRefusal(attempts), setbacks.trouble(until), until);
             }
             for (int retry = 0; retry < attempts.retries(); retry++) {
                 setbacks.retry(until);
+                open.sent = until;
             }
         }
+    }
+
+    private void timedOut(Open open, FailedAttempts attempt) {
+        long sent = Math.max(open.sent, attempt.untilNanos() - causes.timeoutNanos());
+        OperationCause cause = ofTimeout(attempt, sent);
+        if (open.earlier != null && condition.isGone(open.earlier.node(), open.earlier.sent())) {
+            open.earlier = null;
+        }
+        if (open.earlier == null && MAY_BE_ANSWERED.contains(cause)) {
+            open.setbacks.mark();
+            open.earlier = new Pending(attempt.node(), sent, cause);
+        }
+        open.setbacks.timedOut(cause, attempt.untilNanos());
     }
 
     private OperationCause ofRefusal(FailedAttempts attempts) {
@@ -78,14 +116,13 @@ final class OperationReplay {
         return condition.handsOver(attempts.node()) ? OperationCause.HANDOVER : OperationCause.REDIRECT;
     }
 
-    private OperationCause ofTimeout(FailedAttempts attempt) {
+    private OperationCause ofTimeout(FailedAttempts attempt, long sent) {
         if (attempt.how() == FailedAttempts.How.LOST) {
             return OperationCause.MESSAGE_LOST;
         } else if (attempt.how() == FailedAttempts.How.GONE) {
             return OperationCause.CLIENT_GONE;
         }
-        long until = attempt.untilNanos();
-        OperationCause silence = condition.silence(attempt.node(), until - causes.timeoutNanos(), until);
+        OperationCause silence = condition.silence(attempt.node(), sent, attempt.untilNanos());
         if (silence != null) {
             return silence;
         } else if (attempt.how() == FailedAttempts.How.BROKEN) {
@@ -110,8 +147,8 @@ final class OperationReplay {
         Operation operation = attempted.operation();
         long now = attempted.endedNanos();
         causes.load.begins(0, operation.intendedNanos());
-        Setbacks known = underWay.remove(attempted);
-        Setbacks setbacks = known == null ? begin(attempted) : known;
+        Open known = underWay.remove(attempted);
+        Setbacks setbacks = known == null ? begin(attempted) : known.setbacks;
         if (known == null && operation.outcome() == Outcome.OK && !(operation.action() instanceof Action.Read)) {
             condition.served(operation.invokedNanos(), now);
         }
@@ -119,6 +156,9 @@ final class OperationReplay {
             condition.reached(now, now);
             setbacks.add(OperationCause.ANSWER, setbacks.answered(now));
         } else {
+            if (known != null && known.earlier != null) {
+                setbacks.blameMarked(known.earlier.node(), known.earlier.sent(), known.earlier.cause(), now);
+            }
             setbacks.giveUp(now);
             cutShort = attempted.failures().stream()
                     .anyMatch(

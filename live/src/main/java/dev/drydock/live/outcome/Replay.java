@@ -12,6 +12,7 @@ import dev.drydock.record.Outcome;
 import dev.drydock.record.TimelineEvent.Kind;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.course.ClientProgress;
+import dev.drydock.record.course.Disturbances;
 import dev.drydock.record.course.GroupBacklog;
 import dev.drydock.record.course.GroupCondition;
 import dev.drydock.record.course.GroupEnding;
@@ -46,6 +47,7 @@ final class Replay {
     final Optional<OperationStats> operations;
     final Optional<OperationCauses> causes;
     final TimelineRecorder course = new TimelineRecorder();
+    private final Disturbances disturbances;
     private final LiveLayout layout;
     private final GroupCondition condition;
     final Optional<OperationReplay> attempts;
@@ -67,7 +69,6 @@ final class Replay {
     /** That of the event which is being replayed. */
     private long instant;
 
-    private long lastDisturbance = -1;
     private boolean operated;
     private boolean begun;
     private boolean recovering;
@@ -82,6 +83,7 @@ final class Replay {
         this.costs = costs;
         this.beganNanos = data.beganNanos();
         this.endNanos = data.window().endNanos();
+        this.disturbances = new Disturbances(endNanos);
         this.bootNanos = data.events().stream()
                 .filter(event -> event.what() == LiveEvent.What.STARTED && nodes.contains(event.process()))
                 .mapToLong(LiveEvent::nanos)
@@ -107,6 +109,7 @@ final class Replay {
                 each -> new OperationCauses(data.window(), condition, each.timeoutNanos(), each.giveUpNanos()));
         this.attempts =
                 causes.map(each -> new OperationReplay(each, data.operations().orElseThrow(), layout::fault));
+        causes.ifPresent(each -> each.splitByPlace(data.layout().clientPlaces()));
         causes.ifPresent(each -> each.load.countAsOverload(this::isOverload));
     }
 
@@ -213,12 +216,11 @@ final class Replay {
             return operations.map(any -> ClientProgress.halted(
                     nodes.get(ownHalts.firstKey()), ownHalts.firstEntry().getValue()));
         }
-        ClientProgress judge = new ClientProgress(
-                lastDisturbance,
-                ClientProgress.isHindered(condition, layout.hasCutLinks()),
-                operated ? "fault or change" : "fault");
+        boolean hindered = ClientProgress.isHindered(condition, layout.hasCutLinks());
         boolean cutShort = attempts.filter(OperationReplay::wasCutShort).isPresent();
-        return operations.map(each -> ClientProgress.unlessCutShort(judge.verdict(each, endNanos), cutShort));
+        return operations
+                .map(each -> disturbances.progress(each, hindered, operated ? "fault or change" : "fault", endNanos))
+                .map(verdict -> ClientProgress.unlessCutShort(verdict, cutShort));
     }
 
     /** Returns how the events so far leave the group; empty if it is whole. */
@@ -228,7 +230,7 @@ final class Replay {
                 .boxed()
                 .toList();
         boolean answers = operations
-                .filter(each -> GroupEnding.answers(each, lastDisturbance, now))
+                .filter(each -> GroupEnding.answers(each, disturbances.last(), now))
                 .isPresent();
         GroupEnding group = GroupEnding.of(condition, members, answers, recovering);
         return ownHalts.entrySet().stream()
@@ -271,7 +273,7 @@ final class Replay {
     private void started(long now, int node, LiveEvent event) {
         boolean again = bands.containsKey("down " + event.process());
         if (again && node >= 0) {
-            lastDisturbance = Math.max(lastDisturbance, now);
+            disturbances.add(now);
         }
         close(now, "down " + event.process());
         course.add(now, Kind.STARTED, names.shown(event.process()), 0, event.detail());
@@ -307,6 +309,10 @@ final class Replay {
                     layout.settled = layout.memberships;
                 }
             }
+            case LEARNERS -> {
+                condition.changes(now);
+                layout.learners = List.of(text.split(" "));
+            }
             case CONDITION -> {}
             case RECOVERING -> recovering |= text.isEmpty();
             case HEALING -> beforeHealing = judgeProgress();
@@ -324,7 +330,7 @@ final class Replay {
 
     private void operated(long now, ControllerAction action) {
         operated = true;
-        lastDisturbance = Math.max(lastDisturbance, now);
+        disturbances.add(now);
         course.add(now, Kind.valueOf(action.what().name()), "-", 0, action.text());
         if (action.what() == ControllerAction.What.ASKED) {
             open(now, "operator", "operator: " + action.text(), Disruption.TASK);
@@ -357,7 +363,7 @@ final class Replay {
         }
         course.close(now, fault.band());
         if (hitsGroup(fault.began())) {
-            lastDisturbance = Math.max(lastDisturbance, now);
+            disturbances.add(now);
         }
     }
 
@@ -386,7 +392,7 @@ final class Replay {
         course.add(now, running ? Kind.RESUMED : Kind.PAUSED, names.shown(process), 0, "");
         int node = nodes.indexOf(process);
         if (node >= 0) {
-            lastDisturbance = Math.max(lastDisturbance, now);
+            disturbances.add(now);
             condition.becomes(now, node, running ? Kind.RESUMED : Kind.PAUSED);
             leadership.setRunning(now, node, running);
         }
@@ -406,7 +412,7 @@ final class Replay {
 
     /** Records the beginning of a disturbance. Those of one instant are one fault, which starts when all are applied. */
     private void disturbed(long now) {
-        lastDisturbance = Math.max(lastDisturbance, now);
+        disturbances.add(now);
         operations.ifPresent(each -> each.startFault(applied.getOrDefault(instant, now)));
     }
 

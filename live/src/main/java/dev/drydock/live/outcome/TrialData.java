@@ -89,28 +89,18 @@ public record TrialData(
             boolean running,
             Optional<Double> lastingRate,
             Function<DoublePredicate, Optional<FaultBand>> spike) {
-        /** Creates the layout of a cold start without learners and spikes. */
-        public Layout(
-                List<String> clientPlaces,
-                List<NodeId> leaders,
-                boolean closedLoop,
-                boolean realNodes,
-                Optional<Patience> patience) {
+        /** Creates the layout of a cold start without learners and spikes, whose operations get no causes. */
+        public Layout(List<String> clientPlaces, List<NodeId> leaders, boolean closedLoop, boolean realNodes) {
             this(
                     clientPlaces,
                     leaders,
                     closedLoop,
                     realNodes,
-                    patience,
+                    Optional.empty(),
                     List.of(),
                     false,
                     Optional.empty(),
                     tooMuch -> Optional.empty());
-        }
-
-        /** Creates a layout whose operations get no causes. */
-        public Layout(List<String> clientPlaces, List<NodeId> leaders, boolean closedLoop, boolean realNodes) {
-            this(clientPlaces, leaders, closedLoop, realNodes, Optional.empty());
         }
 
         /** All clients at one place, and any leader. */

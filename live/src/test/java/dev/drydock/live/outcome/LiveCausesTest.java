@@ -12,6 +12,7 @@ import dev.drydock.live.outcome.Symptom.Broken;
 import dev.drydock.live.outcome.TrialData.Attempted;
 import dev.drydock.live.outcome.TrialData.Request;
 import dev.drydock.live.process.LiveEvent;
+import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.TimeRange;
 import dev.drydock.protocol.Tuning;
 import dev.drydock.protocol.balance.Ended;
@@ -50,6 +51,8 @@ class LiveCausesTest {
     /** Of a service, for each request. */
     private long work = 5;
 
+    private List<NodeId> learners = List.of();
+
     private void action(long at, ControllerAction.What what, String subject, String text) {
         actions.add(new ControllerAction(
                 BEGAN + at * MILLI, what, subject, text, Disruption.ofNodes(text.replace(" n1", ""), List.of()), 0));
@@ -82,7 +85,16 @@ class LiveCausesTest {
         leads(-500, "n1", 1);
         Tuning tuning = new Tuning("electionTimeout", Optional.of(TimeRange.millis(150, 300)), "checkQuorum", "", "");
         TrialData.Patience patience = new TrialData.Patience(2_000 * MILLI, 4_000 * MILLI, tuning);
-        TrialData.Layout layout = new TrialData.Layout(List.of(), List.of(), false, false, Optional.of(patience));
+        TrialData.Layout layout = new TrialData.Layout(
+                List.of(),
+                List.of(),
+                false,
+                false,
+                Optional.of(patience),
+                learners,
+                false,
+                Optional.empty(),
+                tooMuch -> Optional.empty());
         return LiveOutcome.of(new TrialData(
                         1,
                         1,
@@ -310,6 +322,18 @@ class LiveCausesTest {
         action(1_000, task, "-", "a task");
 
         TrialRecord trial = group(write(2_000, 2_000, 2_020, Outcome.OK, failed(How.REDIRECTED, 1, 2_010, 1)));
+
+        assertThat(trial.causes()).map(count -> count.cause().name()).containsExactly(cause);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"n3, redirect", "'', handover"})
+    void aLearnerThatWasRemovedHandsOver(String learners, String cause) {
+        action(0, ControllerAction.What.MEMBERS, "-", "n1 n2");
+        this.learners = List.of(new NodeId(3));
+        action(1_000, ControllerAction.What.LEARNERS, "-", learners);
+
+        TrialRecord trial = group(write(2_000, 2_000, 2_020, Outcome.OK, failed(How.REDIRECTED, 2, 2_010, 1)));
 
         assertThat(trial.causes()).map(count -> count.cause().name()).containsExactly(cause);
     }

@@ -26,22 +26,37 @@ final class DrawnScenarios {
 
     /** Returns the keys of a group of 12 s whose trials never run in real time, so that nodes can come back, and be overloaded. */
     static String ofGroup(long seed) {
-        return new DrawnScenarios(seed).busyGroup();
+        return new DrawnScenarios(seed).busyGroup(new DrawnScenarios(-seed));
     }
 
-    private String busyGroup() {
+    /** @param extra draws places, changes of members, and further stops of the same nodes */
+    private String busyGroup(DrawnScenarios extra) {
         String protocol = one("raft", "raft", "multi-paxos", "epaxos", "fast-paxos");
         String narrow =
                 protocol.equals("raft") ? one("", "raft: { maxEntriesPerAppend: 1, maxInflightAppends: 1 }") : "";
+        boolean changes = protocol.matches("raft|multi-paxos") && extra.random.nextBoolean();
+        String others = !changes
+                ? ""
+                : protocol.equals("raft") && extra.random.nextBoolean() ? "learners: [n3]" : "spares: [n3]";
+        boolean placed = extra.random.nextInt(5) == 0;
         return String.join(
                 "\n",
                 "measure: " + map(one("warmup: 0s", "warmup: 1s", "warmup: 3s"), one("start: cold", "start: running")),
                 "nodes: "
                         + map(
-                                "group: " + map("protocol: " + protocol, one("count: 3", "count: 5")),
+                                "group: "
+                                        + map(
+                                                "protocol: " + protocol,
+                                                placed
+                                                        ? "place: [dallas, dallas, washington]"
+                                                        : one("count: 3", "count: 5"),
+                                                others),
                                 narrow,
                                 "disk: { sync: 1ms }"),
-                "network: " + map("latency: " + one("20ms", "15ms..35ms"), rarely("loss: 2%")),
+                "network: "
+                        + map(
+                                placed ? "topology: ibm-cloud-2024" : "latency: " + one("20ms", "15ms..35ms"),
+                                rarely("loss: 2%")),
                 "workload: "
                         + map(
                                 "arrivals: "
@@ -54,18 +69,32 @@ final class DrawnScenarios {
                                         "timeout: 500ms, giveUp: 2s",
                                         "timeout: 1s, giveUp: 1s",
                                         "timeout: 5s, giveUp: 10s"),
-                                one("", "operations: { write: 100% }")),
-                Stream.of(stop("n1", "n2", "[n1, n2]"), stop("n3"), disturbance(), disturbance())
-                        .filter(any -> random.nextInt(5) < 2)
-                        .map(fault -> map(
-                                "at: " + one("500ms", "2s", "5s", "9s", "11.5s"),
-                                one("for: 1s", "for: 2s", "for: 6s", ""),
-                                fault))
+                                one("", "operations: { write: 100% }"),
+                                placed ? "clients: { place: [dallas, washington] }" : ""),
+                Stream.concat(
+                                Stream.of(stop("n1", "n2", "[n1, n2]"), stop("n3"), disturbance(), disturbance())
+                                        .filter(any -> random.nextInt(5) < 2)
+                                        .map(this::timed),
+                                Stream.generate(() -> extra.timed(extra.stop("n1", "n3", "[n1, n2]")))
+                                        .limit(Math.max(0, extra.random.nextInt(4) - 1)))
                         .collect(Collectors.joining(", ", "faults: [", "]")),
-                protocol.equals("raft") ? rarely("operator: [{ at: 7s, transfer: n3 }]") : "");
+                changes
+                        ? extra.changes()
+                        : protocol.equals("raft") ? rarely("operator: [{ at: 7s, transfer: n3 }]") : "");
     }
 
-    /** No node is stopped twice. A fault that finds nothing to do is a disturbance only in a simulation. */
+    private String timed(String fault) {
+        return map("at: " + one("500ms", "2s", "5s", "9s", "11.5s"), one("for: 1s", "for: 2s", "for: 6s", ""), fault);
+    }
+
+    private String changes() {
+        return Stream.of("1s", "4s", "8s", "11.9s")
+                .filter(any -> random.nextBoolean())
+                .limit(2)
+                .map(at -> map("at: " + at, one("add: n3", "remove: n3", "remove: n1", "members: [n1, n2, n3]")))
+                .collect(Collectors.joining(", ", "operator: [", "]"));
+    }
+
     private String stop(String... nodes) {
         return one("crash: ?", "crash: ?", "pause: ?", "pause: ?", "crash: ?, wipe: true", "fullDisk: ?")
                 .replace("?", one(nodes));

@@ -9,7 +9,9 @@ import dev.drydock.live.outcome.TrialData;
 import dev.drydock.live.outcome.TrialData.Attempted;
 import dev.drydock.live.process.LiveEvent;
 import dev.drydock.protocol.NodeId;
+import dev.drydock.record.Checks;
 import dev.drydock.record.Disruption;
+import dev.drydock.record.Ending;
 import dev.drydock.record.Operation;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TraceEvent;
@@ -18,6 +20,7 @@ import dev.drydock.sim.Simulation;
 import dev.drydock.sim.cluster.ClusterSpec;
 import dev.drydock.sim.cluster.Trial;
 import dev.drydock.sim.fault.FaultPlan;
+import dev.drydock.sim.node.Membership;
 import dev.drydock.sim.random.RandomStreams;
 import dev.drydock.trial.TrialSpec;
 import java.util.ArrayList;
@@ -39,8 +42,12 @@ final class RecordedAsLive extends NotedNodes {
     private final ClusterSpec cluster;
     private final long seed;
     private final Simulation clock;
+    private final Membership membership;
     private final List<LiveEvent> events = new ArrayList<>();
     private final List<ControllerAction> actions = new ArrayList<>();
+
+    /** When each node was started after its last crash. */
+    private final Map<NodeId, Long> restarts = new HashMap<>();
 
     /** The requests and replies of each client process. */
     private final Map<String, List<TraceEvent>> exchanges = new HashMap<>();
@@ -51,6 +58,8 @@ final class RecordedAsLive extends NotedNodes {
         this.cluster = spec.cluster().orElseThrow();
         this.seed = seed;
         this.clock = new Simulation(seed);
+        this.membership = new Membership(
+                cluster.group().members(), cluster.group().protocol().learners(), cluster.leastMembers());
         this.simulated = Trial.run(cluster, seed, 1, event -> {
             if (event.what() == TraceEvent.What.REQUEST || event.what() == TraceEvent.What.REPLY) {
                 exchanges
@@ -67,7 +76,7 @@ final class RecordedAsLive extends NotedNodes {
         FaultPlan faults = new FaultPlan(cluster.faults(), end, new RandomStreams(seed)::stream);
         faults.start(clock, this, this);
         clock.runUntil(end);
-        if (faults.open() > 0) {
+        if (faults.open() > 0 || isStarting(end)) {
             log(end, What.RECOVERING, "-", "");
         }
         clock.runUntil(simulated.record().simulatedNanos());
@@ -80,7 +89,7 @@ final class RecordedAsLive extends NotedNodes {
                 List.of(),
                 null,
                 null,
-                Stream.concat(faults.missing().stream(), unanswered(end)).toList(),
+                Stream.concat(faults.missing().stream(), failedTasks()).toList(),
                 OptionalLong.empty(),
                 List.of(),
                 "",
@@ -90,11 +99,12 @@ final class RecordedAsLive extends NotedNodes {
         return new LiveTrialPlan(spec, seed, LiveTrialPlanTest.OPTIONS).material(1, results, reports);
     }
 
-    /** Returns what the operator, which both kinds of run share, says of a task that is still open. */
-    private Stream<String> unanswered(long end) {
-        return simulated.record().faults().stream()
-                .filter(band -> band.isOfOperator() && band.untilNanos() >= end)
-                .map(band -> band.what().replace("operator: ", "") + " was not answered when the trial ended");
+    /** Returns what the operator, which both kinds of run share, says of tasks that did not succeed. */
+    private Stream<String> failedTasks() {
+        return simulated.record().verdicts().stream()
+                .filter(verdict -> verdict.name().equals(Checks.COMPLETE))
+                .flatMap(verdict -> Stream.of(verdict.detail().split(Ending.SEPARATOR, -1)))
+                .filter(item -> item.matches("(add|remove|members|transfer) .*"));
     }
 
     private void add(TimelineEvent event) {
@@ -107,8 +117,55 @@ final class RecordedAsLive extends NotedNodes {
             case RESUMED -> log(event.timeNanos(), What.RESUMED, event.node(), "");
             case HALTED -> emit(event, LiveEvent.What.HALTED, event.text());
             case ASKED, DONE, REFUSED, GIVEN_UP ->
-                log(event.timeNanos(), What.valueOf(event.kind().name()), "-", event.text());
+                clock.timer(() -> operated(event)).arm(event.timeNanos());
             case MEMBERS, REMARK -> {}
+        }
+    }
+
+    private void operated(TimelineEvent event) {
+        log(event.timeNanos(), What.valueOf(event.kind().name()), "-", event.text());
+        follow(event);
+        log(
+                event.timeNanos(),
+                What.MEMBERS,
+                "-",
+                membership.possible().stream()
+                        .map(members -> members.stream().map(NodeId::toString).collect(Collectors.joining(" ")))
+                        .collect(Collectors.joining(",")));
+        log(
+                event.timeNanos(),
+                What.LEARNERS,
+                "-",
+                nodes().stream()
+                        .filter(membership::isLearner)
+                        .map(NodeId::toString)
+                        .collect(Collectors.joining(" ")));
+    }
+
+    /** Changes the members as the operator has. */
+    private void follow(TimelineEvent event) {
+        String[] words = event.text().split(":", -1)[0].split(" ", -1);
+        if (words[0].equals("transfer")) {
+            return;
+        }
+        List<NodeId> named = Stream.of(words)
+                .skip(1)
+                .map(name -> new NodeId(Integer.parseInt(name.substring(1))))
+                .toList();
+        boolean removes = words[0].equals("remove");
+        if (event.kind() == TimelineEvent.Kind.ASKED) {
+            membership.changing(members -> {
+                members.removeIf(node -> words[0].equals("members") || named.contains(node));
+                members.addAll(removes ? List.of() : named);
+                return members;
+            });
+        } else if (event.kind() == TimelineEvent.Kind.DONE) {
+            membership.changed();
+            named.stream().filter(any -> removes).forEach(membership::removed);
+        } else if (event.text().endsWith("there was no answer in time")) {
+            membership.unsettled();
+        } else {
+            membership.unchanged();
         }
     }
 
@@ -149,6 +206,42 @@ final class RecordedAsLive extends NotedNodes {
             failures.add(new FailedAttempts(how, asked, ended, 0));
         }
         return new Attempted(operation, ended, attempts, failures);
+    }
+
+    /** A member that is frozen while it restarts does not report its start. */
+    private boolean isStarting(long end) {
+        return restarts.entrySet().stream()
+                .filter(restart -> membership.includes(restart.getKey()))
+                .anyMatch(restart -> simulated.record().timeline().stream()
+                        .noneMatch(event -> event.kind() == TimelineEvent.Kind.STARTED
+                                && event.node().equals(restart.getKey().toString())
+                                && event.timeNanos() >= restart.getValue()
+                                && event.timeNanos() <= end));
+    }
+
+    @Override
+    public boolean isMember(NodeId node) {
+        return membership.includes(node);
+    }
+
+    @Override
+    public boolean isLearner(NodeId node) {
+        return membership.isLearner(node);
+    }
+
+    @Override
+    public void start(List<NodeId> nodes) {
+        nodes.forEach(node -> restarts.put(node, clock.now()));
+    }
+
+    @Override
+    public void crash(List<NodeId> nodes, boolean torn) {
+        nodes.forEach(restarts::remove);
+    }
+
+    @Override
+    public void wipe(List<NodeId> nodes) {
+        crash(nodes, false);
     }
 
     @Override

@@ -5,20 +5,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drydock.live.outcome.LiveOutcome;
 import dev.drydock.record.Checks;
 import dev.drydock.record.Measures;
+import dev.drydock.record.TimeSpent;
 import dev.drydock.record.TrialRecord;
+import dev.drydock.record.Verdict;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Given the events of a simulated trial, the judge of live trials comes to the same measures and checks. No clock is involved,
- * so they must be equal. The properties {@code first} and {@code count} choose the scenarios. In about one of 1,500, only the
- * simulation sees a collapse, because live clients put half of their timeouts down to a stopped node.
+ * so they must be equal. The properties {@code first} and {@code count} choose the scenarios. About one in 1,000 differs
+ * because of this replay, which knows no lost attempts, and cannot order the events of one instant.
  */
 @Tag("simulation")
 class ReplayedTwinsTest {
@@ -42,7 +47,44 @@ class ReplayedTwinsTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void theSameEventsGetTheSameJudgement(long seed) {
-        String text = DrawnScenarios.ofGroup(seed);
+        assertSameJudgement(DrawnScenarios.ofGroup(seed), seed);
+    }
+
+    /** Half of the attempts time out at frozen nodes, while the first still waits at the leader. */
+    @Test
+    void aCollapseShowsBesideStoppedNodes() {
+        assertSameJudgement("""
+                measure: { warmup: 1s, start: running }
+                nodes: { group: { protocol: raft, count: 5 }, raft: { maxEntriesPerAppend: 1, maxInflightAppends: 1 }, disk: { sync: 1ms } }
+                network: { latency: 15ms..35ms }
+                workload: { arrivals: { constant: 41/s }, timeout: 500ms, giveUp: 2s, operations: { write: 100% } }
+                faults: [{ at: 9s, pause: [n1, n2] }, { at: 2s, for: 6s, crash: n3 }, { at: 500ms, oneWay: { from: n1, to: n2 } }]
+                """, 783);
+    }
+
+    /** A live run is over before it undoes such a fault. */
+    @ParameterizedTest
+    @ValueSource(strings = {"crash: n3", "pause: n3", "isolate: n3", "network: { slower: 2 }"})
+    void aFaultThatEndsWithTheLoadIsJudgedLikeOneThatOutlastsIt(String fault) {
+        List<Verdict> verdicts = Stream.of("3s", "4s")
+                .map(lasting -> LiveTrialPlans.lasting(
+                        "12s",
+                        "nodes: { group: { protocol: raft, count: 3 } }",
+                        "network: { latency: 1ms }",
+                        "workload: { arrivals: { constant: 2/s } }",
+                        "faults: [{ at: 9s, for: " + lasting + ", " + fault + " }]"))
+                .map(spec -> new RecordedAsLive(spec, 1))
+                .flatMap(twins ->
+                        Stream.of(twins.simulated, LiveOutcome.of(twins.data()).trial()))
+                .flatMap(trial -> trial.record().verdicts().stream())
+                .filter(verdict -> verdict.name().equals(Checks.PROGRESS))
+                .toList();
+
+        assertThat(verdicts).hasSize(4).containsOnly(verdicts.getLast());
+        assertThat(verdicts.getLast().status()).isEqualTo(Verdict.Status.HELD);
+    }
+
+    private static void assertSameJudgement(String text, long seed) {
         RecordedAsLive twins = new RecordedAsLive(LiveTrialPlans.lasting("12s", text), seed);
 
         Map<String, Object> live =
@@ -69,6 +111,13 @@ class ReplayedTwinsTest {
         trial.verdicts().stream()
                 .filter(verdict -> List.of(Checks.PROGRESS, Checks.COMPLETE).contains(verdict.name()))
                 .forEach(verdict -> all.put(verdict.name(), verdict));
+        all.put(
+                "splits",
+                trial.times().stream()
+                        .map(TimeSpent::measure)
+                        .filter(name -> !name.equals(Measures.OUTAGE))
+                        .sorted()
+                        .toList());
         all.put(
                 "faults",
                 trial.faults().stream()

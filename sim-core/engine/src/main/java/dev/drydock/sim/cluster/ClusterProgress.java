@@ -23,8 +23,8 @@ record ClusterProgress(ClusterSpec spec, Store<?, ?> store, long end) {
             return ofGroups.getFirst();
         }
         boolean hindered = store.groups.stream().anyMatch(ClusterProgress::isHindered);
-        Verdict ofAll = withPatience(new ClientProgress(store.lastDisturbance(), hindered, disturbance())
-                .verdict(store.recorder.operations, end));
+        Verdict ofAll = withPatience(
+                store.recorder.disturbances.progress(store.recorder.operations, hindered, disturbance(), end));
         if (store.recorder.answers == null) {
             return ofAll;
         } else if (ofAll.status() == Verdict.Status.BROKEN && shards().anyMatch(this::keepsUp)) {

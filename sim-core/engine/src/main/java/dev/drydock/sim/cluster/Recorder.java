@@ -44,6 +44,9 @@ final class Recorder<S> implements NodeObserver<S>, OperatorObserver {
     private final SharedRecorder shared;
     private int operatorBand = -1;
 
+    /** Without faults, nodes start only with the trial or with their containers. */
+    private final boolean hasFaults;
+
     final Leadership leadership;
 
     /** Null without clients. */
@@ -78,6 +81,7 @@ final class Recorder<S> implements NodeObserver<S>, OperatorObserver {
             SharedRecorder shared,
             TimelineRecorder course) {
         this.shared = shared;
+        this.hasFaults = !spec.faults().isEmpty();
         this.course = course;
         this.simulation = around.simulation().main();
         this.ofNodes = around.simulation();
@@ -191,6 +195,9 @@ final class Recorder<S> implements NodeObserver<S>, OperatorObserver {
         long now = simulation.now();
         String name = tracing.naming().of(node + 1);
         course.add(now, kind, name, 0, why);
+        if (kind != Kind.STARTED || (hasFaults && now > 0)) {
+            shared.disturbances.add(now);
+        }
         if (condition != null) {
             condition.becomes(now, node, kind);
         }
@@ -203,7 +210,6 @@ final class Recorder<S> implements NodeObserver<S>, OperatorObserver {
             }
             case CRASHED -> goesDown(node, Disruption.CRASH, What.CRASH, why);
             case HALTED -> {
-                shared.lastHalt = now;
                 if (watcher != null) {
                     watcher.halted(node, why);
                 }
@@ -241,6 +247,7 @@ final class Recorder<S> implements NodeObserver<S>, OperatorObserver {
 
     @Override
     public void asked(String what) {
+        shared.disturbances.add(simulation.now());
         operatorBand = course.open(simulation.now(), "operator: " + what, Disruption.TASK);
         course.add(simulation.now(), Kind.ASKED, "-", 0, what);
     }
@@ -248,6 +255,7 @@ final class Recorder<S> implements NodeObserver<S>, OperatorObserver {
     @Override
     public void answered(String what, Kind how, String why) {
         operates(false);
+        shared.disturbances.add(simulation.now());
         course.close(simulation.now(), operatorBand);
         course.add(simulation.now(), how, "-", 0, why.isEmpty() ? what : what + ": " + why);
     }

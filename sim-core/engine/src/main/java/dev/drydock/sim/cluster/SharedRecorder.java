@@ -6,6 +6,7 @@ import dev.drydock.record.Disruption;
 import dev.drydock.record.Operation;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TraceEvent.What;
+import dev.drydock.record.course.Disturbances;
 import dev.drydock.record.course.OperationStats;
 import dev.drydock.record.course.ShardAnswers;
 import dev.drydock.record.course.TimelineRecorder;
@@ -14,7 +15,6 @@ import dev.drydock.sim.fault.FaultObserver;
 import dev.drydock.sim.trace.Tracing;
 import dev.drydock.sim.workload.OperationObserver;
 import dev.drydock.sim.workload.WorkloadSpec;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** Records what belongs to no single group: the operations of all clients, and the faults. */
@@ -31,18 +31,17 @@ final class SharedRecorder implements OperationObserver, FaultObserver {
     /** Null without shards. */
     Shards shards;
 
-    /** When a node last halted; -1 if none did. */
-    long lastHalt = -1;
+    /** Of all groups, with the events of their containers and machines. */
+    final Disturbances disturbances;
 
     private final Simulation simulation;
     private final Tracing tracing;
-    private final LongSupplier lastDisturbance;
     private final long giveUpNanos;
 
-    SharedRecorder(ClusterSpec spec, Simulation simulation, Tracing tracing, LongSupplier lastDisturbance) {
+    SharedRecorder(ClusterSpec spec, Simulation simulation, Tracing tracing) {
         this.simulation = simulation;
         this.tracing = tracing;
-        this.lastDisturbance = lastDisturbance;
+        this.disturbances = new Disturbances(spec.measure().durationNanos());
         this.giveUpNanos = spec.workload().map(WorkloadSpec::giveUpNanos).orElse(0L);
         this.operations =
                 spec.workload().isPresent() ? new OperationStats(spec.measure().window(), spec.clientPlaces()) : null;
@@ -69,9 +68,11 @@ final class SharedRecorder implements OperationObserver, FaultObserver {
     @Override
     public Runnable began(String what, Disruption disruption, boolean cuts) {
         disturbed();
+        disturbances.add(simulation.now());
         int band = course.open(simulation.now(), what, disruption);
         traced(What.FAULT, what);
         return () -> {
+            disturbances.add(simulation.now());
             course.close(simulation.now(), band);
             traced(What.HEAL, what);
         };
@@ -86,7 +87,7 @@ final class SharedRecorder implements OperationObserver, FaultObserver {
             answers.ended(shard, simulation.now(), operation);
         }
         operations.ended(simulation.now(), operation, attempts, delay);
-        operations.limitMemory(simulation.now() - giveUpNanos, lastDisturbance);
+        operations.limitMemory(simulation.now() - giveUpNanos, disturbances.lastOfLoad());
         tracing.hash().fold(operation.completedNanos());
         tracing.hash().fold(operation.outcome().name());
         String value = switch (operation.action()) {

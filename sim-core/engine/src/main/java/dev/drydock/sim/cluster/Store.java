@@ -4,7 +4,6 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.ProtocolProvider;
-import dev.drydock.record.PlaceMeasures;
 import dev.drydock.record.ShardMeasures;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.cause.Term;
@@ -67,9 +66,6 @@ final class Store<S, M extends Message> {
     /** True while a machine of shards is due to return. */
     BooleanSupplier awaitsMachines = () -> false;
 
-    /** Time of the last event of a node's container or machine; -1 if there was none. */
-    private long disturbedAt = -1;
-
     /**
      * Builds a store at time 0, not started. The order in which its parts are created is part of the trace.
      *
@@ -85,7 +81,7 @@ final class Store<S, M extends Message> {
         }
         instance = watched(protocol.create());
         simulation = world.main();
-        recorder = new SharedRecorder(spec, simulation, tracing, this::lastDisturbance);
+        recorder = new SharedRecorder(spec, simulation, tracing);
         int count = spec.division().shards();
         if (tracing.shownShard() < 1 || tracing.shownShard() > count) {
             throw new InputException("the shard must be between 1 and " + count + ", not " + tracing.shownShard());
@@ -181,9 +177,7 @@ final class Store<S, M extends Message> {
         if (!workload.resendsTo(protocol.provider())) {
             all.endAtTimeout();
         }
-        if (spec.clientPlaces().stream().distinct().count() <= PlaceMeasures.MOST_PLACES) {
-            all.splitByPlace(spec.clientPlaces());
-        }
+        all.splitByPlace(spec.clientPlaces());
         return all;
     }
 
@@ -225,15 +219,11 @@ final class Store<S, M extends Message> {
 
     /** Records an event of a node's container or machine. */
     void disturbed() {
-        disturbedAt = simulation.now();
+        recorder.disturbances.add(simulation.now());
     }
 
-    /**
-     * Returns the time of the last disturbance: an event of a node's container, a halt, the start or end of a fault,
-     * or a request of the operator or its end; -1 if there was none.
-     */
+    /** Returns the time of the last disturbance; -1 if there was none. */
     long lastDisturbance() {
-        long planned = Math.max(faults == null ? -1 : faults.lastNanos(), operator == null ? -1 : operator.lastNanos());
-        return Math.max(planned, Math.max(disturbedAt, recorder.lastHalt));
+        return recorder.disturbances.last();
     }
 }

@@ -23,7 +23,6 @@ public final class FaultPlan {
     private NodeMeans group;
     private ActiveFaults faults;
     private Healing healing;
-    private long lastNanos = -1;
 
     /** Null unless faults are watched. */
     private Consumer<Injection> watcher;
@@ -71,11 +70,6 @@ public final class FaultPlan {
     /** Returns the planned faults that never hit anything, a few words each. */
     public List<String> missing() {
         return coverage.missing();
-    }
-
-    /** Returns when a fault last started or was undone; -1 if none has yet. */
-    public long lastNanos() {
-        return lastNanos;
     }
 
     /** Returns the number of faults that are still to be undone. */
@@ -129,13 +123,11 @@ public final class FaultPlan {
         private void begin() {
             switch (spec) {
                 case FaultSpec.Once once -> {
-                    lastNanos = world.now();
                     inject(once.fault(), once.lasting(), Long.MAX_VALUE);
                 }
                 case FaultSpec.Repeated repeated -> {
                     long until = repeated.untilNanos().orElse(Long.MAX_VALUE);
                     if (world.now() < until) {
-                        lastNanos = world.now();
                         inject(repeated.fault(), repeated.lasting(), until);
                         beginAt(due + repeated.every().sample(random));
                     } else if (due < until) {
@@ -145,7 +137,6 @@ public final class FaultPlan {
                 case FaultSpec.RollingRestart rolling -> roll(rolling);
                 case FaultSpec.RandomFaults many -> {
                     if (world.now() < many.untilNanos()) {
-                        lastNanos = world.now();
                         Optional<Fault> drawn = draw.next();
                         Optional<Runnable> undo = drawn.map(fault -> fault.begin(faults, random));
                         long end = endAfter(
@@ -179,8 +170,7 @@ public final class FaultPlan {
                 left = new Selection(group).of(rolling.nodes(), List.of(), random);
             }
             if (!left.isEmpty()) {
-                lastNanos = world.now();
-                coverage.rolled(number, lastNanos, left.size() - 1);
+                coverage.rolled(number, world.now(), left.size() - 1);
                 NodeSelector next = new NodeSelector.Named(List.of(group.name(left.getFirst())));
                 left = left.subList(1, left.size());
                 Fault crash = new Fault.Crash(next, false);
@@ -201,12 +191,7 @@ public final class FaultPlan {
             long end =
                     Math.min(latest, lasting.isPresent() ? now + lasting.get().sample(random) : latest);
             if (end < Long.MAX_VALUE) {
-                healing.after(Math.max(0, end - now), () -> {
-                    if (!undo.equals(ActiveFaults.NOTHING)) {
-                        lastNanos = world.now();
-                        undo.run();
-                    }
-                });
+                healing.after(Math.max(0, end - now), undo);
             }
             return end;
         }

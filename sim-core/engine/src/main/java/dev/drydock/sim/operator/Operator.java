@@ -46,7 +46,6 @@ public abstract class Operator extends Client {
     private long sequence;
     private long asked;
     private String refusal;
-    private long lastNanos = -1;
     private final List<String> missing = new ArrayList<>();
 
     /** Creates an operator that has not started. */
@@ -119,14 +118,9 @@ public abstract class Operator extends Client {
         return all;
     }
 
-    /** Returns when the last request was sent or ended; -1 if there was none yet. */
-    public final long lastNanos() {
-        return lastNanos;
-    }
-
     /**
      * Starts a transfer for a balancer of leaders. It is routine and not a task of the scenario, so it has no entry in the timeline, is
-     * never {@linkplain #missing missing}, and leaves {@link #lastNanos} as it is.
+     * never {@linkplain #missing missing}, and is no disturbance.
      *
      * @param ended hears whether it was done, refused or given up
      * @return false, and does nothing, if the operator is busy
@@ -155,7 +149,6 @@ public abstract class Operator extends Client {
             return;
         }
         take(waiting.remove());
-        lastNanos = asked;
         if (current.changesMembers()) {
             membership.changing(current::applied);
         }
@@ -237,7 +230,6 @@ public abstract class Operator extends Client {
         } else if (current.changesMembers() && !isExposed()) {
             membership.unchanged();
         }
-        lastNanos = world().now();
         observer.answered(current.text(), how, why);
         if (how != Kind.DONE && !current.stubborn()) {
             boolean unknown = how == Kind.GIVEN_UP && isExposed() && current.changesMembers();

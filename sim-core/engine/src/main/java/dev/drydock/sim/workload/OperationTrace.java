@@ -253,9 +253,8 @@ final class OperationTrace {
     }
 
     private void giveUp(long now) {
-        if (earlier != null && condition.silence(earlier.node, earlier.sent, now) == null) {
-            setbacks.rewind();
-            setbacks.spend(late, now);
+        if (earlier != null) {
+            setbacks.blameMarked(earlier.node, earlier.sent, late, now);
         }
         setbacks().giveUp(now);
     }

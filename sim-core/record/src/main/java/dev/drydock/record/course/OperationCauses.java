@@ -105,9 +105,9 @@ public final class OperationCauses {
         callerNanos = Math.max(callerNanos, nanos);
     }
 
-    /** Also splits the time of each place, given as in {@link dev.drydock.record.History#places}. */
+    /** Also splits the time of each place, given as in {@link dev.drydock.record.History#places}, unless they are too many. */
     public void splitByPlace(List<String> ofSites) {
-        places = ofSites;
+        places = ofSites.stream().distinct().count() <= PlaceMeasures.MOST_PLACES ? ofSites : List.of();
     }
 
     /** Returns the condition of a group without shards. */

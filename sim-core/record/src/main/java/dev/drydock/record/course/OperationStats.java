@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.HdrHistogram.Histogram;
 
@@ -157,11 +156,11 @@ public final class OperationStats {
      * Summarizes early operations if many are kept, so that the memory of a long trial does not grow.
      *
      * @param settled all operations that began before this time have ended
-     * @param lastDisturbance supplies {@link ClientProgress#lastDisturbance} as it is now
+     * @param lastDisturbance {@link Disturbances#lastOfLoad} as it is now
      */
-    public void limitMemory(long settled, LongSupplier lastDisturbance) {
+    public void limitMemory(long settled, long lastDisturbance) {
         if (waiting.isFull()) {
-            waiting.summarize(new Window(warmup, end, end), settled, lastDisturbance.getAsLong());
+            waiting.summarize(new Window(warmup, end, end), settled, lastDisturbance);
         }
     }
 

@@ -124,6 +124,14 @@ public final class Setbacks {
         since = markedAt;
     }
 
+    /** Puts all time since the {@link #mark} down to the cause of that attempt, if it still waits at a node that has been working. */
+    public void blameMarked(int node, long sent, OperationCause cause, long now) {
+        if (condition.silence(node, sent, now) == null) {
+            rewind();
+            spend(cause, now);
+        }
+    }
+
     /** Accounts for the time up to a moment: what the group's trouble leaves of it belongs to this cause. */
     public void spend(OperationCause cause, long until) {
         add(cause, advance(until));

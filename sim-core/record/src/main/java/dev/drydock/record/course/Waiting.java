@@ -166,6 +166,11 @@ final class Waiting {
         return count;
     }
 
+    /** Returns when an operation last ended; -1 if none did. */
+    long lastEnd() {
+        return size == 0 ? -1 : ends[size - 1];
+    }
+
     /** Returns when an operation was last answered; -1 if none was. */
     long lastAnswer() {
         return answered.isEmpty() ? lastEarlyAnswer : ends[answered.length() - 1];
