@@ -115,9 +115,7 @@ final class ComparedBytes {
                 Stream.concat(kept.stream(), after.each(bytes.mean()).stream()).toList();
         List<Double> latest = all.subList(Math.max(0, all.size() - DecisionRule.DEFAULT_MAX_PAIRS), all.size());
         double least = Collections.min(latest);
-        boolean agree = (kept.isEmpty() && !bytes.mean() && after.allAgree())
-                || !after.isApart(Collections.max(latest) - least, least);
-        return agree ? List.of() : latest;
+        return after.isApart(Collections.max(latest) - least, least) ? latest : List.of();
     }
 
     /**
