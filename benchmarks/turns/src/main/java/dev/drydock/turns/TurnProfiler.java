@@ -96,8 +96,8 @@ public final class TurnProfiler implements InternalProfiler {
         }
         boolean warmup = iteration.getType() == IterationType.WARMUP;
         // Other threads also work for the operations with which workers wait for each other.
-        double ofOthers = operations.count(Math.max(0, costs.bytes - Fixtures.BYTES.sum()), operations.all);
-        double ofAllCalls = ofOthers
+        double ofOthers = Math.max(0, costs.bytes - Fixtures.BYTES.sum());
+        double ofAllCalls = operations.count(ofOthers, operations.all)
                 + operations.count(
                         workers.stream().mapToDouble(each -> each.bytes).sum(), operations.measured);
         Measured turn = new Measured(
@@ -133,6 +133,7 @@ public final class TurnProfiler implements InternalProfiler {
                 .mapToDouble(each -> operations.count((double) each.bytes, each.measured()))
                 .average()
                 .orElse(0);
-        return ofOthers < 1 ? mean : Double.NaN;
+        double fewest = workers.stream().mapToDouble(WorkerTurn::all).min().orElse(0);
+        return operations.count(ofOthers, fewest) < 1 ? mean : Double.NaN;
     }
 }

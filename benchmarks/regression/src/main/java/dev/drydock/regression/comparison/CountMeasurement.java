@@ -82,7 +82,10 @@ final class CountMeasurement implements Measurement {
     public Optional<Compared> outcome(ComparisonOrigin origin) {
         SortedMap<String, Count> changed = counts.changed();
         List<String> remarks = new ArrayList<>(counts.remarks());
-        counts.added().forEach(name -> remarks.add(name + ": not checked, because it was not saved"));
+        // They are saved, so that the next comparison checks them.
+        SortedMap<String, Count> all = counts.added();
+        all.keySet().forEach(name -> remarks.add(name + ": not checked, because it was not saved"));
+        all.putAll(counts.all());
         if (!counts.all().containsKey(AllocatedBytes.NAME)) {
             remarks.add("bytes: not checked, because that needs both builds' counts on the same JDK");
         }
@@ -103,7 +106,7 @@ final class CountMeasurement implements Measurement {
                                         ExactCounts.isDifferentWork(changed)
                                                 ? BuildVerdict.OTHER_WORK
                                                 : BuildVerdict.NOT_CHECKED,
-                                        counts.all(),
+                                        all,
                                         times.seconds(),
                                         times.counted()),
                         changed,

@@ -23,6 +23,9 @@ public final class ExactCounts {
     /** For each side, the counts besides the bytes. */
     private final List<SortedMap<String, ValueRange>> sides = List.of(new TreeMap<>(), new TreeMap<>());
 
+    /** For each side, what those add up to in a turn. */
+    private final List<Map<String, ValueRange>> totals = List.of(new TreeMap<>(), new TreeMap<>());
+
     private final ComparedBytes bytes;
 
     ExactCounts(Benchmark benchmark) {
@@ -38,7 +41,11 @@ public final class ExactCounts {
         bytes.add(round, first);
         for (ProcessTurn turn : round) {
             if (!turn.warmup() && turn.side() + first < sides.size()) {
-                turn.counts().forEach((name, value) -> add(turn.side() + first, name, value));
+                turn.counts().forEach((name, value) -> {
+                    add(turn.side() + first, name, value);
+                    double total = Math.rint(value * turn.operations());
+                    totals.get(turn.side() + first).merge(name, new ValueRange(total, total), ValueRange::and);
+                });
             }
         }
     }
@@ -75,11 +82,20 @@ public final class ExactCounts {
         allocated.ifPresent(count -> all.put(AllocatedBytes.NAME, count));
         sides.get(0).forEach((name, before) -> {
             ValueRange after = sides.get(1).get(name);
-            if (after != null && before.isExact() && wanted.test(before, after)) {
+            if (after != null
+                    && before.isExact()
+                    && wanted.test(before, after)
+                    && (before.equals(after) || !isGauge(name))) {
                 all.put(name, new Count(before.low(), after.low()));
             }
         });
         return all;
+    }
+
+    /** Returns true if all turns of both builds have the same total, so that only the number of operations can differ. */
+    private boolean isGauge(String name) {
+        ValueRange before = totals.get(0).get(name);
+        return before != null && before.isExact() && before.equals(totals.get(1).get(name));
     }
 
     ComparedBytes bytes() {
@@ -96,9 +112,14 @@ public final class ExactCounts {
         return isDifferentWork(changed) || changed.values().stream().anyMatch(count -> count.after() > count.before());
     }
 
-    /** Returns the exact counts besides the bytes that only the new build has. */
-    List<String> added() {
-        return exact(1).filter(name -> !sides.get(0).containsKey(name)).toList();
+    /** Returns the exact counts besides the bytes that only the new build has, as unchanged. */
+    SortedMap<String, Count> added() {
+        SortedMap<String, Count> added = new TreeMap<>();
+        exact(1).filter(name -> !sides.get(0).containsKey(name)).forEach(name -> {
+            double value = sides.get(1).get(name).low();
+            added.put(name, new Count(value, value));
+        });
+        return added;
     }
 
     /** Names the counts besides the bytes that were exact in the older build, but could not be compared. */

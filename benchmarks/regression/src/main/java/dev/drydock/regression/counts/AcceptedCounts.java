@@ -3,7 +3,6 @@ package dev.drydock.regression.counts;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.files.Gzip;
 import dev.drydock.record.files.PendingFile;
-import dev.drydock.regression.AllocatedBytes;
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.counts.CountFinding.Broken;
 import dev.drydock.regression.counts.CountFinding.Changed;
@@ -94,9 +93,8 @@ public record AcceptedCounts(int jdk, List<Counted> all) {
                 new Counts(
                         exact,
                         varying,
-                        line.has(AllocatedBytes.MEAN_NAME)
-                                ? OptionalDouble.of(
-                                        line.get(AllocatedBytes.MEAN_NAME).asDouble())
+                        line.has(Counts.MEAN_BYTES)
+                                ? OptionalDouble.of(line.get(Counts.MEAN_BYTES).asDouble())
                                 : OptionalDouble.empty(),
                         !scenario && !line.has(WITHOUT_JMH)));
     }
@@ -141,7 +139,7 @@ public record AcceptedCounts(int jdk, List<Counted> all) {
         if (!counted.counts().varying().isEmpty()) {
             line.put("varying", counted.counts().varying());
         }
-        counted.counts().meanBytes().ifPresent(bytes -> line.put(AllocatedBytes.MEAN_NAME, shortest(bytes)));
+        counted.counts().meanBytes().ifPresent(bytes -> line.put(Counts.MEAN_BYTES, shortest(bytes)));
         if (!counted.isScenario() && !counted.counts().withJmh()) {
             line.put(WITHOUT_JMH, true);
         }

@@ -25,6 +25,9 @@ import java.util.stream.DoubleStream;
  */
 public record Counts(
         SortedMap<String, Double> exact, SortedSet<String> varying, OptionalDouble meanBytes, boolean withJmh) {
+    /** Name of {@link #meanBytes} among the counts that have changed. */
+    public static final String MEAN_BYTES = "meanBytes";
+
     /** The mean has changed if what it has besides the exact bytes has doubled, and grown by this many and this share. */
     static final double MIN_BYTES = 8;
 
@@ -124,7 +127,7 @@ public record Counts(
             return old != null && now != null && !differs(name, old, now, margin);
         });
         if (before.meanBytes.isPresent() && meanBytes.orElse(0) > before.highestMean()) {
-            names.add(AllocatedBytes.MEAN_NAME);
+            names.add(MEAN_BYTES);
         }
         return names;
     }

@@ -120,9 +120,8 @@ public final class CountsCheck {
                 names.retainAll(before.changesSince(now, margin));
             }
         }
-        if (names.containsAll(List.of(AllocatedBytes.NAME, AllocatedBytes.MEAN_NAME))
-                && !now.hasMoreBurstsThan(before)) {
-            names.remove(AllocatedBytes.MEAN_NAME);
+        if (names.containsAll(List.of(AllocatedBytes.NAME, Counts.MEAN_BYTES)) && !now.hasMoreBurstsThan(before)) {
+            names.remove(Counts.MEAN_BYTES);
         }
         if (!names.isEmpty()) {
             return new Changed(benchmark, before, now.keeping(before, names), names);

@@ -120,6 +120,30 @@ class BuildComparisonTest {
     }
 
     @Test
+    void aCounterWithTheSameTotalInEveryTurnIsNoOtherWork() {
+        race.with(
+                "a",
+                () -> IntStream.range(0, 8)
+                        .mapToObj(i -> {
+                            int operations = i % 2 == 0 ? 1 : 9;
+                            return new ProcessTurn(
+                                    i % 2,
+                                    false,
+                                    operations,
+                                    9e6 / operations,
+                                    9e6 / operations,
+                                    0,
+                                    Map.of("size", 100.0 / operations));
+                        })
+                        .toList());
+
+        Compared compared = only();
+        assertThat(compared.result().verdict()).isEqualTo(BuildVerdict.FASTER);
+        assertThat(compared.result().counts()).doesNotContainKey("size");
+        assertThat(compared.reasons()).singleElement().asString().startsWith("size: not checked");
+    }
+
+    @Test
     void bytesThatEitherBuildLacksAreMissed() {
         race.with("a", pair(1, 8, Double.NaN, 5, 5))
                 .with("b", pair(1, Double.NaN, 8, 5, 5))
@@ -729,8 +753,11 @@ class BuildComparisonTest {
     void aCountThatWasNotSavedIsNamed() {
         race.with("a", () -> List.of(new ProcessTurn(0, false, 50, 1, 1, 100, Map.of("events", 7.0, "misses", 50.0))));
 
-        assertThat(sinceSaved(List.of(saved("a", 100, 7))).getFirst().reasons())
-                .containsExactly("misses: not checked, because it was not saved");
+        Compared first = sinceSaved(List.of(saved("a", 100, 7))).getFirst();
+        assertThat(first.reasons()).containsExactly("misses: not checked, because it was not saved");
+
+        race.with("a", () -> List.of(new ProcessTurn(0, false, 50, 1, 1, 100, Map.of("events", 7.0, "misses", 99.0))));
+        assertThat(sinceSaved(List.of(first.result())).getFirst().changed()).containsOnlyKeys("misses");
     }
 
     @Test

@@ -67,7 +67,7 @@ class LoopBytesTest {
             @Benchmark @Group("mixed") public Object write() throws Exception { return after(4, new byte[104]); }
             @Benchmark @Group("fixtures") public Object look(Prepared state) throws Exception { return read(); }
             @Benchmark @Group("fixtures") public Object change() throws Exception { return write(); }
-            @Benchmark @Group("shared") public Object idle() throws Exception { return read(); }
+            @Benchmark @Group("shared") public int idle() { return 1; }
             @Benchmark @Group("shared") public Object ask(Helper helper) throws Exception { return helped(helper); }
             @Benchmark @Group("partly") public Object silent() throws Exception { return read(); }
             @Benchmark @Group("partly") public Object tell(Events one, Calls other) throws Exception { return counted(one, other); }

@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -80,14 +81,15 @@ final class BenchCountsText {
     }
 
     private static String change(Changed changed, String name) {
-        if (name.equals(AllocatedBytes.MEAN_NAME)) {
-            double before = changed.before().meanBytes().orElseThrow();
-            double now = changed.now().meanBytes().orElseThrow();
-            return "allocates " + (now > before ? "more" : "less") + " on average: about " + Quantities.count(before)
-                    + " bytes before, " + Quantities.count(now) + " now";
-        }
         Double before = changed.before().exact().get(name);
         Double now = changed.now().exact().get(name);
+        // A benchmark's own counter may have that name too.
+        if (name.equals(Counts.MEAN_BYTES) && Objects.equals(before, now)) {
+            double was = changed.before().meanBytes().orElseThrow();
+            double is = changed.now().meanBytes().orElseThrow();
+            return "allocates " + (is > was ? "more" : "less") + " on average: about " + Quantities.count(was)
+                    + " bytes before, " + Quantities.count(is) + " now";
+        }
         if (before != null && now != null) {
             Count count = new Count(before, now);
             return name.equals(AllocatedBytes.NAME) ? BenchWords.bytes(count) : BenchWords.count(name, count);

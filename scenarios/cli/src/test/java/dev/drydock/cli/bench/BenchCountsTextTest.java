@@ -65,6 +65,18 @@ class BenchCountsTextTest {
     }
 
     @Test
+    void aCounterMayHaveTheNameOfTheMean() {
+        Counts before = new Counts(new TreeMap<>(Map.of(Counts.MEAN_BYTES, 1.0)), new TreeSet<>());
+        Counts now = new Counts(new TreeMap<>(Map.of(Counts.MEAN_BYTES, 2.0)), new TreeSet<>());
+
+        new BenchCountsText(new PrintWriter(out), new PrintWriter(out), List.of())
+                .print(new CountFinding.Changed(
+                        STEP, before, now, new TreeSet<>(now.exact().keySet())));
+
+        assertThat(out.toString()).contains("1 meanBytes before, 2 now");
+    }
+
+    @Test
     void whatWasLeftOutIsCounted() {
         assertThat(summary(21, SAME, UNCHECKED)).isEqualTo(Exit.OK);
         assertThat(out.toString()).startsWith("1 benchmark matches c.json in all but bytes, 1 not checked");
