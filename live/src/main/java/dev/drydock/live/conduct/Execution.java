@@ -16,7 +16,6 @@ import dev.drydock.protocol.Administration;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.TimelineEvent;
-import dev.drydock.sim.fault.NodeMeans;
 import dev.drydock.sim.node.Membership;
 import dev.drydock.sim.operator.Operator;
 import dev.drydock.sim.operator.OperatorObserver;
@@ -131,7 +130,6 @@ final class Execution {
         progress.accept("running for " + window.durationNanos() / SECOND + " s");
         RunWorld world = new RunWorld(start, plan.streams());
         logbook.follow(world::instant);
-        world.timer(this::endWarmup).arm(window.warmupNanos());
         // First, so that a registry's leader is gone when a server crashes at the same instant.
         Optional<LiveOperator> operator = plan.group().map(group -> start(group, world));
         // Not yet, because those at time 0 begin at once.
@@ -141,6 +139,8 @@ final class Execution {
                                 new LiveServers(service, plan.members(), processes, logbook, counting::read),
                                 logbook)))
                 .arm(0);
+        // Last, because it waits for every process, which would delay the faults of that instant.
+        world.timer(this::endWarmup).arm(window.warmupNanos());
         world.runUntil(window.durationNanos());
         load.end();
         if (operator.filter(one -> isRecovering(one.membership)).isPresent()) {
@@ -166,14 +166,14 @@ final class Execution {
         return plan.group().orElseThrow().faults().open() > 0
                 || membership.known().stream()
                         .filter(membership::includes)
-                        .anyMatch(node -> processes.state(node.toString()) == NodeMeans.State.STARTING);
+                        .anyMatch(node -> processes.isAboutToRun(node.toString()));
     }
 
     private boolean isRestarting(String service) {
         return plan.members().stream()
                 .filter(member -> member.part() instanceof ServerPart server
                         && server.service().equals(service))
-                .anyMatch(server -> processes.state(server.name()) == NodeMeans.State.STARTING);
+                .anyMatch(server -> processes.isAboutToRun(server.name()));
     }
 
     private LiveOperator start(Group group, RunWorld world) {

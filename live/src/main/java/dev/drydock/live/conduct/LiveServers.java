@@ -65,21 +65,14 @@ final class LiveServers implements ServerMeans {
         this.processes = processes;
         this.log = log;
         this.readCounters = readCounters;
+        servers.forEach(server -> processes.whenReady(server.name(), () -> relist(Map.of())));
     }
 
     @Override
     public void change(SortedMap<Integer, Condition> changed) {
         readCounters.run();
-        int[] before = listed();
         Map<Integer, Condition> previous = Map.copyOf(conditions);
-        conditions.putAll(changed);
-        changed.forEach((server, now) -> unlisted.set(server, now.drained() || (now.down() && unlisted.get(server))));
-        int[] listed = listed();
-        if (!Arrays.equals(listed, before)) {
-            processes.inParallel(
-                    balancers,
-                    balancer -> processes.commands().set(balancer, "/control/servers", Map.of("listed", listed)));
-        }
+        relist(changed);
         logStates(changed, false);
         processes.inParallel(
                 changed.entrySet(),
@@ -88,6 +81,25 @@ final class LiveServers implements ServerMeans {
                         previous.getOrDefault(each.getKey(), Condition.WELL),
                         each.getValue()));
         logStates(changed, true);
+    }
+
+    /** Records changed conditions, and gives the balancers a new list if there is one. */
+    private synchronized void relist(Map<Integer, Condition> changed) {
+        int[] before = listed();
+        conditions.putAll(changed);
+        conditions.forEach((server, now) ->
+                unlisted.set(server, now.drained() || (unlisted.get(server) && (now.down() || !hasStarted(server)))));
+        int[] listed = listed();
+        if (!Arrays.equals(listed, before)) {
+            processes.inParallel(
+                    balancers,
+                    balancer -> processes.commands().set(balancer, "/control/servers", Map.of("listed", listed)));
+        }
+    }
+
+    private boolean hasStarted(int server) {
+        NodeMeans.State state = processes.state(servers.get(server).name());
+        return state != NodeMeans.State.DOWN && state != NodeMeans.State.STARTING;
     }
 
     /** A fault counts from before it is applied until after it is undone, so that it covers all requests that it hits. */

@@ -50,6 +50,8 @@ final class Processes {
         /** True if it is to be paused as soon as it is ready. */
         private volatile boolean pauseIsDue;
 
+        private volatile Runnable whenReady = () -> {};
+
         /** The last role that it reported since its start, with the term; null if none. */
         private LiveEvent role;
 
@@ -120,12 +122,15 @@ final class Processes {
             }
         }
         if (event.what() == LiveEvent.What.READY) {
-            beside(() -> commands.between(name, () -> {
-                commands.catchUp(name);
-                if (process(name).pauseIsDue) {
-                    pause(name);
-                }
-            }));
+            beside(() -> {
+                commands.between(name, () -> {
+                    commands.catchUp(name);
+                    if (process(name).pauseIsDue) {
+                        pause(name);
+                    }
+                });
+                process(name).whenReady.run();
+            });
         } else if (event.what() == LiveEvent.What.ROLE) {
             roleListener.run();
         }
@@ -325,6 +330,16 @@ final class Processes {
             return NodeMeans.State.STARTING;
         }
         return process.paused ? NodeMeans.State.PAUSED : NodeMeans.State.RUNNING;
+    }
+
+    /** Returns true if a process is starting, and no fault will freeze it when it is ready. */
+    synchronized boolean isAboutToRun(String name) {
+        return state(name) == NodeMeans.State.STARTING && !process(name).pauseIsDue;
+    }
+
+    /** Sets what to do whenever a process has become ready. */
+    void whenReady(String name, Runnable action) {
+        process(name).whenReady = action;
     }
 
     synchronized boolean isUp(String name) {

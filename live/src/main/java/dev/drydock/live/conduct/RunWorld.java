@@ -51,8 +51,12 @@ final class RunWorld implements World {
 
         @Override
         public void arm(long delayNanos) {
+            armAt(now() + delayNanos);
+        }
+
+        void armAt(long time) {
             cancel();
-            due = now() + delayNanos;
+            due = time;
             setting = ++settings;
             armed.add(this);
         }
@@ -82,6 +86,12 @@ final class RunWorld implements World {
     @Override
     public Timer timer(Runnable action) {
         return new Planned(action);
+    }
+
+    /** Keeps the time exact, although the clock runs, and also if it has passed. */
+    @Override
+    public void armAt(Timer timer, long time) {
+        ((Planned) timer).armAt(time);
     }
 
     @Override

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drydock.engine.server.Condition;
 import dev.drydock.engine.server.ServerMeans;
 import dev.drydock.engine.server.Trouble;
-import dev.drydock.live.fleet.FleetProcess;
 import dev.drydock.live.fleet.ProcessAddress;
 import dev.drydock.live.http.Draws;
 import dev.drydock.live.outcome.ControllerAction;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.BalancerPart.ServerPlace;
 import dev.drydock.live.plan.Delays;
+import dev.drydock.live.service.HangGuard;
 import dev.drydock.live.service.TestServers;
 import dev.drydock.record.Disruption;
 import dev.drydock.sim.fault.RecurringFaults;
@@ -36,6 +36,7 @@ class LiveServersTest {
     private static final ProcessAddress AT = new ProcessAddress(NOWHERE, NOWHERE, NOWHERE, "");
 
     private final ControlPorts ports = new ControlPorts();
+    private IdleProcess first;
     private LiveServers servers;
     private volatile boolean isContainer;
     private volatile boolean startsSlowly;
@@ -43,7 +44,7 @@ class LiveServersTest {
 
     @BeforeEach
     void start() throws Exception {
-        FleetProcess first = new IdleProcess("api-s1") {
+        first = new IdleProcess("api-s1") {
             @Override
             public boolean takesAddressAlong() {
                 return isContainer;
@@ -153,6 +154,23 @@ class LiveServersTest {
         protected Runnable begin(Once fault, List<Integer> hit, String what) {
             return () -> {};
         }
+    }
+
+    @Test
+    @Tag("simulation")
+    void aDrainedServerIsListedWhenItRunsAgain() throws InterruptedException {
+        startsSlowly = true;
+        setTroubles(new Trouble.Drain(), new Trouble.Crash(false));
+        setTroubles();
+        assertThat(listed()).isEqualTo("[1]");
+
+        first.ready(System.nanoTime());
+
+        long deadline = System.nanoTime() + HangGuard.NANOS;
+        while (listed().equals("[1]") && System.nanoTime() < deadline) {
+            Thread.sleep(5);
+        }
+        assertThat(listed()).isEqualTo("[0,1]");
     }
 
     @Test

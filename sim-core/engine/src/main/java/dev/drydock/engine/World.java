@@ -14,6 +14,11 @@ public interface World {
     /** Creates a timer that is not running. It can be started any number of times. */
     Timer timer(Runnable action);
 
+    /** Starts a timer of this world for a time, or at once if that has passed. Timers for the same time fire in this order. */
+    default void armAt(Timer timer, long time) {
+        timer.arm(Math.max(0, time - now()));
+    }
+
     /** Returns the random stream of this name, always the same one for the same name. */
     Randomness stream(String name);
 }

@@ -6,7 +6,6 @@ import dev.drydock.engine.Timer;
 import dev.drydock.engine.World;
 import dev.drydock.live.conduct.InjectedFaults;
 import dev.drydock.live.conduct.Member.Limits;
-import dev.drydock.live.outcome.ControllerAction;
 import dev.drydock.live.outcome.ControllerAction.What;
 import dev.drydock.protocol.balance.Randomness;
 import dev.drydock.record.FaultBand;
@@ -15,6 +14,7 @@ import dev.drydock.sim.cluster.ClusterSpec;
 import dev.drydock.sim.cluster.Trial;
 import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.random.RandomStreams;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -38,14 +38,18 @@ class FaultsInBothWorldsTest {
     }
 
     private static List<String> live(ClusterSpec spec) throws Exception {
+        return live(spec, 0, EnumSet.of(What.CUT, What.FAULT));
+    }
+
+    private static List<String> live(ClusterSpec spec, long lateNanos, Set<What> kinds) throws Exception {
         GroupMembers members = new GroupMembers(spec, Limits.NONE, false, new RandomStream(SEED));
         try (InjectedFaults faults = new InjectedFaults(members.plan(new RandomStreams(SEED)))) {
             Simulation clock = new Simulation(SEED);
-            faults.start(clock);
+            faults.start(new LateWorld(clock, lateNanos));
             clock.runUntil(SECOND);
             return faults.actions().stream()
-                    .filter(each -> each.what() == What.CUT || each.what() == What.FAULT)
-                    .map(ControllerAction::text)
+                    .filter(each -> kinds.contains(each.what()))
+                    .map(each -> (each.what() == What.OVER ? "over: " : "") + each.text())
                     .toList();
         }
     }
@@ -62,6 +66,19 @@ class FaultsInBothWorldsTest {
                 "  - { every: 300ms, from: 100ms, until: 800ms, isolate: n2, for: 100ms }");
 
         assertThat(live(spec)).hasSizeGreaterThan(20).isEqualTo(simulated(spec));
+    }
+
+    @Test
+    void latenessChangesNoOrder() throws Exception {
+        ClusterSpec spec = spec(
+                "nodes: { group: { protocol: raft, count: 5 } }",
+                "faults:",
+                "  - { every: 100ms, from: 100ms, until: 850ms, isolate: n1, for: 100ms }",
+                "  - { every: 200ms, from: 100ms, until: 850ms, isolate: n2, for: 300ms }",
+                "  - { at: 400ms, isolate: n3, for: 200ms }");
+        Set<What> kinds = EnumSet.of(What.CUT, What.OVER);
+
+        assertThat(live(spec, SECOND / 200, kinds)).hasSizeGreaterThan(20).isEqualTo(live(spec, 0, kinds));
     }
 
     /** Five of seven nodes are members, and three after the operator has changed that: one may lose its journal. */

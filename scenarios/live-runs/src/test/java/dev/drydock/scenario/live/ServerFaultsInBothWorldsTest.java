@@ -12,6 +12,9 @@ import dev.drydock.trial.TrialSpec;
 import dev.drydock.trial.Trials;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -55,6 +58,37 @@ class ServerFaultsInBothWorldsTest {
                 .hasSizeGreaterThan(400)
                 .containsExactlyInAnyOrderElementsOf(
                         over(Trials.run(spec, 1, 1).record().faults()));
+    }
+
+    /** Faults at round times, so that many begin and end together. */
+    @Test
+    void latenessChangesNoOrder() {
+        for (int seed = 0; seed < 100; seed++) {
+            Random random = new Random(seed);
+            String faults = Stream.of("drain", "crash", "pause", "slow")
+                    .map(kind -> "{ at: %ds, every: %ds, for: %ds, %s: s1 }"
+                            .formatted(random.nextInt(4), 1 + random.nextInt(3), 1 + random.nextInt(3), kind))
+                    .collect(Collectors.joining(", "));
+            TrialSpec spec = LiveTrialPlans.spec(
+                    "services: { api: { traffic: { arrivals: { poisson: 1/s } }, work: 1ms, balancer: { policy: random },"
+                            + " servers: { faults: [" + faults + "] } } }");
+
+            assertThat(changes(spec, 10_000_000))
+                    .as(faults)
+                    .hasSizeGreaterThan(10)
+                    .isEqualTo(changes(spec, 0));
+        }
+    }
+
+    private static List<String> changes(TrialSpec spec, long lateNanos) {
+        List<String> changes = new ArrayList<>();
+        Simulation clock = new Simulation(1);
+        LiveTrialPlanTest.planned(spec)
+                .serverFaults()
+                .get("api")
+                .start(new LateWorld(clock, lateNanos), conditions -> changes.add(conditions.toString()));
+        clock.runUntil(END / 2 + 500_000_000);
+        return changes;
     }
 
     @Test

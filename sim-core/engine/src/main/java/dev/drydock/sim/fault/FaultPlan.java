@@ -91,6 +91,7 @@ public final class FaultPlan {
         /** Planned start of the next fault; a live run may be slightly late. */
         private long due;
 
+        private Healing.Place place;
         private FaultDraw draw;
         /** The nodes that a rolling restart has not reached yet; null before it starts. */
         private List<NodeId> left;
@@ -116,11 +117,13 @@ public final class FaultPlan {
         private void beginAt(long time) {
             due = time;
             if (time < duration) {
-                timer.arm(Math.max(0, time - world.now()));
+                place = healing.plan(time);
+                world.armAt(timer, time);
             }
         }
 
         private void begin() {
+            healing.catchUp(place);
             switch (spec) {
                 case FaultSpec.Once once -> {
                     inject(once.fault(), once.lasting(), Long.MAX_VALUE);
@@ -191,7 +194,7 @@ public final class FaultPlan {
             long end =
                     Math.min(latest, lasting.isPresent() ? now + lasting.get().sample(random) : latest);
             if (end < Long.MAX_VALUE) {
-                healing.after(Math.max(0, end - now), undo);
+                healing.after(Math.max(0, end - now), end == latest ? end : end - (now - due), undo);
             }
             return end;
         }

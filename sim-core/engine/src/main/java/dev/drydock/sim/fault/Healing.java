@@ -3,12 +3,23 @@ package dev.drydock.sim.fault;
 import dev.drydock.engine.Timer;
 import dev.drydock.engine.World;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
-/** Undoes faults when they are due to end, or all at once. */
+/**
+ * Undoes faults when they are due to end, or all at once. A live fault may start late, and still lasts its whole time, unless
+ * something is planned after its end: that first ends it, so that the order is that of a simulation.
+ */
 public final class Healing {
     private final World world;
     private final List<Open> open = new ArrayList<>();
+    private long plans;
+
+    /** A place in the planned order: a time, and among equal times the order of planning. */
+    record Place(long time, long number) {
+        private static final Comparator<Place> ORDER =
+                Comparator.comparingLong(Place::time).thenComparingLong(Place::number);
+    }
 
     /** Starts with nothing to undo. */
     public Healing(World world) {
@@ -18,21 +29,47 @@ public final class Healing {
     private final class Open implements Runnable {
         private final Runnable undo;
         private final Timer timer = world.timer(this);
+        private final Place place;
 
-        Open(Runnable undo) {
+        Open(Place place, Runnable undo) {
+            this.place = place;
             this.undo = undo;
         }
 
         @Override
         public void run() {
+            catchUp(place);
+            end();
+        }
+
+        void end() {
+            timer.cancel();
             open.remove(this);
             undo.run();
         }
     }
 
-    /** Undoes a fault after a time. */
-    public void after(long delayNanos, Runnable undo) {
-        Open fault = new Open(undo);
+    /** Returns the next place at a time. */
+    Place plan(long time) {
+        return new Place(time, plans++);
+    }
+
+    /** Undoes the faults whose end was planned before this place. */
+    void catchUp(Place place) {
+        open.stream()
+                .filter(fault -> Place.ORDER.compare(fault.place, place) < 0)
+                .sorted(Comparator.comparing(fault -> fault.place, Place.ORDER))
+                .toList()
+                .forEach(Open::end);
+    }
+
+    /**
+     * Undoes a fault after a time.
+     *
+     * @param planned when it would end had it begun on time
+     */
+    void after(long delayNanos, long planned, Runnable undo) {
+        Open fault = new Open(plan(planned), undo);
         open.add(fault);
         fault.timer.arm(delayNanos);
     }
@@ -44,9 +81,6 @@ public final class Healing {
 
     /** Undoes all remaining faults at once, in the order in which they started. */
     public void now() {
-        for (Open fault : List.copyOf(open)) {
-            fault.timer.cancel();
-            fault.run();
-        }
+        List.copyOf(open).forEach(Open::end);
     }
 }

@@ -158,7 +158,7 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> {
             if (at == 0) {
                 series.begin();
             } else if (at < end) {
-                series.timer.arm(Math.max(0, at - world.now()));
+                series.arm();
             }
         }
     }
@@ -167,7 +167,7 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> {
     private final class Series {
         private final F fault;
         private final RandomStream random;
-        private final Timer timer = world.timer(this::begin);
+        private final Timer timer = world.timer(this::beginInOrder);
         private final FaultStart start = new FaultStart(end);
         /** When it is planned to happen first; 0 if that is random. */
         private final long atNanos;
@@ -175,11 +175,23 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> {
         /** Planned start of the next occurrence; a live run may be late. */
         private long due;
 
+        private Healing.Place place;
+
         Series(F fault, RandomStream random, long due) {
             this.due = due;
             this.atNanos = fault.at().variance() == 0 ? due : 0;
             this.fault = fault;
             this.random = random;
+        }
+
+        private void arm() {
+            place = healing.plan(due);
+            world.armAt(timer, due);
+        }
+
+        private void beginInOrder() {
+            healing.catchUp(place);
+            begin();
         }
 
         private void begin() {
@@ -191,7 +203,8 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> {
             }
             inEffect++;
             fault.lasting()
-                    .ifPresent(lasting -> healing.after(lasting.sample(random), () -> {
+                    .map(lasting -> lasting.sample(random))
+                    .ifPresent(lasting -> healing.after(lasting, due + lasting, () -> {
                         inEffect--;
                         occurrence.until = world.now();
                         occurrence.undo.run();
@@ -200,7 +213,7 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> {
                 long gap = Math.max(1, every.sample(random));
                 if (gap < end - due && world.now() < end) {
                     due += gap;
-                    timer.arm(Math.max(0, due - world.now()));
+                    arm();
                 }
             });
             occurrence.undo = RecurringFaults.this.begin(fault, hit, what);
