@@ -64,6 +64,7 @@ class EndingsTest {
                 "{ at: 2s, pause: n1 } | SHORT | The group ends with only 4 of 5 members available.",
                 "{ at: 2s, isolate: n1 } | SHORT | The group ends with only 4 of 5 members available.",
                 "{ at: 2s, crash: [n1, n2, n3] } | DOWN | The group is down at the end, with only 2 of 5 members.",
+                "{ at: 1s, crash: n1, for: 1s }, { at: 1500ms, pause: n1 } | SHORT | The group ends with only 4 of 5 members available.",
                 "{ at: 4s, crash: n1, for: 5s } | RECOVERING | The trial ends during a fault, while the group has 4 of 5 members.",
             })
     void whatTheScenarioDoesToAGroupIsSaidAndFailsNothing(String fault, State state, String sentence) {

@@ -1,5 +1,6 @@
 package dev.drydock.sim.cluster;
 
+import dev.drydock.engine.Life.Hold;
 import dev.drydock.record.Ending;
 import dev.drydock.record.course.GroupEnding;
 import dev.drydock.sim.node.SimNode;
@@ -43,7 +44,7 @@ final class ClusterEnding {
                 .toList();
         boolean passing = (cluster.store.faults != null && cluster.store.faults.open() > 0)
                 || cluster.store.awaitsMachines.getAsBoolean()
-                || members.stream().anyMatch(SimNode::isStarting);
+                || members.stream().anyMatch(node -> node.isStarting() && !node.is(Hold.FROZEN));
         GroupEnding group = GroupEnding.of(
                 cluster.links, members.stream().map(SimNode::index).toList(), answers(cluster.store, shard), passing);
         Optional<SimNode<?, ?>> halted =

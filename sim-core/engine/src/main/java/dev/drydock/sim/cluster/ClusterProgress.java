@@ -45,8 +45,9 @@ record ClusterProgress(ClusterSpec spec, Store<?, ?> store, long end) {
     }
 
     private boolean isSilent(int shard) {
-        return store.recorder.answers.isInDoubtAfter(shard, store.lastDisturbance())
-                || stall(shard).isPresent();
+        long since = store.recorder.disturbances.lastFollowed(store.recorder.operations);
+        return store.recorder.answers.isInDoubtAfter(shard, since)
+                || stall(shard, since).isPresent();
     }
 
     /** The answers of other shards are no evidence for one whose last operations were lost. */
@@ -77,11 +78,12 @@ record ClusterProgress(ClusterSpec spec, Store<?, ?> store, long end) {
                 || store.causes.endsOverloaded(shard)) {
             return halted;
         }
-        return stall(shard).map(words -> withPatience(Verdict.broken(ClientProgress.NAME, words)));
+        return stall(shard, store.lastDisturbance())
+                .map(words -> withPatience(Verdict.broken(ClientProgress.NAME, words)));
     }
 
-    private Optional<String> stall(int shard) {
-        return store.recorder.answers.stallAfter(shard, store.lastDisturbance());
+    private Optional<String> stall(int shard, long since) {
+        return store.recorder.answers.stallAfter(shard, since);
     }
 
     private static boolean isHindered(Cluster<?, ?> group) {

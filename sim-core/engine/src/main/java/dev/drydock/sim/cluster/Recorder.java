@@ -25,6 +25,7 @@ import dev.drydock.sim.operator.OperatorObserver;
 import dev.drydock.sim.trace.Tracing;
 import dev.drydock.sim.workload.SlowFaults;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
@@ -40,12 +41,10 @@ final class Recorder<S> implements NodeObserver<S>, OperatorObserver {
     private final List<NodeId> nodes;
     private final Tracing tracing;
     private final int[] downBands;
+    private final BitSet wasDown = new BitSet();
     private final int[] pauseBands;
     private final SharedRecorder shared;
     private int operatorBand = -1;
-
-    /** Without faults, nodes start only with the trial or with their containers. */
-    private final boolean hasFaults;
 
     final Leadership leadership;
 
@@ -81,7 +80,6 @@ final class Recorder<S> implements NodeObserver<S>, OperatorObserver {
             SharedRecorder shared,
             TimelineRecorder course) {
         this.shared = shared;
-        this.hasFaults = !spec.faults().isEmpty();
         this.course = course;
         this.simulation = around.simulation().main();
         this.ofNodes = around.simulation();
@@ -195,7 +193,7 @@ final class Recorder<S> implements NodeObserver<S>, OperatorObserver {
         long now = simulation.now();
         String name = tracing.naming().of(node + 1);
         course.add(now, kind, name, 0, why);
-        if (kind != Kind.STARTED || (hasFaults && now > 0)) {
+        if (kind != Kind.STARTED || wasDown.get(node)) {
             shared.disturbances.add(now);
         }
         if (condition != null) {
@@ -289,6 +287,7 @@ final class Recorder<S> implements NodeObserver<S>, OperatorObserver {
         shared.disturbed();
         course.close(now, pauseBands[node]);
         downBands[node] = open(kind, node);
+        wasDown.set(node);
         leadership.crash(now, node);
         tracing.tell(what, nodes.get(node).toString(), "-", why);
     }

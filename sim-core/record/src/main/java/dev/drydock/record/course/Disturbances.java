@@ -32,12 +32,17 @@ public final class Disturbances {
         return lastOfLoad;
     }
 
+    /** Returns the time of the last, except for those after the load and its last operation. */
+    public long lastFollowed(OperationStats operations) {
+        return last >= end && operations.waiting().lastEnd() <= last ? lastOfLoad : last;
+    }
+
     /**
      * Returns the verdict of {@link ClientProgress}. What happens after the load and its last operation takes no evidence away.
      * It may have ended a hindrance, so the evidence must do with and without one.
      */
     public Verdict progress(OperationStats operations, boolean hindered, String disturbance, long loadEnd) {
-        if (last >= end && operations.waiting().lastEnd() <= last) {
+        if (lastFollowed(operations) < last) {
             Verdict earlier = new ClientProgress(lastOfLoad, true, disturbance).verdict(operations, loadEnd);
             if (earlier.status() == Verdict.Status.HELD
                     && operations.stallAfter(lastOfLoad).isEmpty()) {

@@ -312,8 +312,8 @@ public final class ServiceStats {
         if (outage != null && (measured > 0 || outage.longest().nanos() > 0)) {
             measures.put(
                     prefix + Measures.OUTAGE_REQUESTS, (double) outage.longest().nanos());
-            measureRecovery(prefix, measures);
         }
+        measureRecovery(prefix, measures);
         measures.put(prefix + Measures.IN_SYSTEM, (areaAtEnd - areaAtWarmup) / (end - warmup));
         if (ok > 0) {
             LatencyFigures.measure(prefix + Measures.SOJOURN, Measures.SERVICE_FIGURES, List.of(sojourns), measures);
@@ -374,8 +374,8 @@ public final class ServiceStats {
                 && Backlog.isGrowth(means.get(last) - means.get(first), (double) begun * (until - from) / end);
     }
 
-    /** Adds whether the service has recovered, which only services with callers, admission or a group report. */
-    public void measureRecovery(String prefix, Map<String, Double> measures) {
+    /** Adds whether the service has recovered. */
+    private void measureRecovery(String prefix, Map<String, Double> measures) {
         tally();
         if (clients > 0 && lostLast > (1 - WELL) * clients * (end - lastPart)) {
             measures.put(prefix + Measures.RECOVERED, 0.0);

@@ -53,10 +53,10 @@ final class Stall {
         return isUnlikely(usualShare, shards);
     }
 
-    /** Returns true if the run, however short, went on after a time, and either had no reply since or is no bad luck. */
+    /** Returns true if the run is long or went on after a time, and either had no reply since or is no bad luck. */
     boolean mayLastAfter(long time, double usualShare, int shards) {
         return run > 0
-                && starts[(int) ((run - 1) % starts.length)] > time
+                && (run >= starts.length || starts[(int) ((run - 1) % starts.length)] > time)
                 && (lastReply <= time || isUnlikely(usualShare, shards));
     }
 

@@ -226,7 +226,6 @@ final class BalancedService extends Service implements ServerPool.Users {
         super.measure(prefix, measures);
         if (balancers.callStats() != null) {
             balancers.callStats().measure(prefix, measures);
-            stats.measureRecovery(prefix, measures);
         }
         balancerMeter.measure(prefix, measures);
         if (lists != null) {
