@@ -332,9 +332,9 @@ final class Processes {
         return process.paused ? NodeMeans.State.PAUSED : NodeMeans.State.RUNNING;
     }
 
-    /** Returns true if a process is starting, and no fault will freeze it when it is ready. */
+    /** Returns true if a process is starting, and is neither frozen nor due to be. */
     synchronized boolean isAboutToRun(String name) {
-        return state(name) == NodeMeans.State.STARTING && !process(name).pauseIsDue;
+        return state(name) == NodeMeans.State.STARTING && !process(name).paused && !process(name).pauseIsDue;
     }
 
     /** Sets what to do whenever a process has become ready. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drydock.live.service.HangGuard;
 import dev.drydock.sim.fault.NodeMeans.State;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -51,6 +52,18 @@ class RestartTest {
 
         assertThat(processes.state("n1")).isEqualTo(State.RUNNING);
         awaitTold("from all");
+    }
+
+    @Test
+    @Tag("simulation")
+    void oneThatIsFrozenOrDueToBeIsNotAboutToRun() {
+        processes.startStopped(NODE);
+        for (Consumer<String> pause : List.<Consumer<String>>of(processes::pause, processes::pauseWhenReady)) {
+            assertThat(processes.isAboutToRun("n1")).isTrue();
+            pause.accept("n1");
+            assertThat(processes.isAboutToRun("n1")).isFalse();
+            processes.unpause("n1");
+        }
     }
 
     @Test
