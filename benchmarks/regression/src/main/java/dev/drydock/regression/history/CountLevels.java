@@ -198,16 +198,20 @@ final class CountLevels implements Levels {
             add(new Level(result.oldBuild, first, own, tolerance, result.jdk, 0, 0, result.few));
         }
         Level old = levels.get(result.oldBuild);
+        // One more byte in the older build may be stray, unless the newer build has it too.
+        boolean stray = count.before() > old.measured() && CountSteps.isStep(count.before(), count.after(), tolerance);
+        boolean moved = stray
+                ? exceedsStray(old.measured(), count.before(), tolerance)
+                : CountSteps.isStep(old.measured(), count.before(), tolerance);
         boolean changed = old.jdk != result.jdk
                 || old.count.mean() != count.mean()
-                || (CountSteps.isStep(old.measured(), count.before(), tolerance)
-                        && apart(old.measured(), count.before()) >= noise);
+                || (moved && apart(old.measured(), count.before()) >= noise);
         double before = changed ? count.before() : old.measured();
         double drawn = old.point.value();
         List<Level> scale = scales.get(old.reference);
         // If the environment changed the older build's count, only the ratio is comparable, or near 0 the difference.
         double value = count.after() + (drawn - before);
-        if (CountSteps.isStep(0, Math.min(Math.min(drawn, before), Math.abs(drawn - before)), tolerance)) {
+        if (exceedsStray(0, Math.min(Math.min(drawn, before), Math.abs(drawn - before)), tolerance)) {
             value = drawn * count.after() / before;
         }
         if (value < 0 && count.after() >= 0 && CountSteps.isStep(0, value, tolerance)) {
@@ -222,6 +226,12 @@ final class CountLevels implements Levels {
         }
         Point point = new Point(result.newBuild, result.at, Math.max(Math.min(0, count.after()), value));
         add(new Level(old.reference, point, count, tolerance, result.jdk, scale.size(), old.index, result.few));
+    }
+
+    /** Returns true for a step of more than the bytes that a measurement itself may allocate. */
+    private static boolean exceedsStray(double one, double other, double tolerance) {
+        return CountSteps.isStep(one, other, tolerance)
+                && (tolerance == 0 || Math.abs(other - one) > AllocatedBytes.LEAST);
     }
 
     private void lift(String reference, double by) {

@@ -31,7 +31,7 @@ final class CountSteps {
         return tolerance == 0
                 // Levels are products, which can have rounding errors.
                 ? apart > 1e-9 * Math.abs(before)
-                : apart > AllocatedBytes.LEAST && apart > tolerance * Math.min(before, after);
+                : apart >= AllocatedBytes.LEAST && apart > tolerance * Math.min(before, after);
     }
 
     /** Tells whether the measurements behind two values rule out a step between them. */

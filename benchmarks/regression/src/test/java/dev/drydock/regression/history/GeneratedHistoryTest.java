@@ -219,6 +219,28 @@ class GeneratedHistoryTest {
         }
     }
 
+    /** Below 200 bytes, a single one fails a comparison. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void everyWholeByteOfASmallAllocationIsAStep(int seed) throws IOException {
+        random = new Random(seed);
+        truth.set(0, 12.0 * random.nextInt(16));
+        for (int build = 1; build <= 8; build++) {
+            truth.add(truth.getLast() + random.nextInt(3));
+            int old = seed % 2 == 0 ? build - 1 : 0;
+            // A stray byte in both builds is no change.
+            int stray = build > 1 && truth.get(old).equals(truth.get(build)) ? random.nextInt(2) : 0;
+            addBytes(old, build, truth.get(old) + stray, truth.get(build) + stray, 21);
+            if (truth.get(build) > truth.get(build - 1)) {
+                planted.add(String.valueOf(build));
+            }
+        }
+
+        Curve curve = curve();
+        assertThat(curve.steps().stream().map(step -> curve.since(step).build()))
+                .containsExactlyElementsOf(planted);
+    }
+
     /** Means drift within their tolerance, in both directions. */
     @ParameterizedTest
     @MethodSource("seeds")
