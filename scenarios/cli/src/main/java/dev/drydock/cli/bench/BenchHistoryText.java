@@ -62,7 +62,8 @@ record BenchHistoryText(BenchHistoryCurves history, TextStyle style, boolean wra
     private String heading() {
         int benchmarks = history.courses().size();
         List<String> dates = history.courses().stream()
-                .flatMap(course -> course.main().points().stream())
+                .flatMap(course -> course.curves().stream())
+                .flatMap(curve -> curve.points().stream())
                 .map(Point::at)
                 .filter(at -> !at.isEmpty())
                 .toList();

@@ -61,6 +61,20 @@ public class BenchHistoryTest {
         assertThat(out.toString()).contains("4 bytes instead of 2 since b", "7 counted time instead of 0 since b");
     }
 
+    @ParameterizedTest
+    @CsvSource({"0", "1", "2"})
+    void theHeadingSpansAllCurves(int apart) throws Exception {
+        List<String> lines = new ArrayList<>();
+        for (int i = 0; i < 3; i++) {
+            lines.add(line("A.a", i, 0, 216).replace("v1", i == apart ? "v2" : "v1"));
+        }
+        Files.write(file, lines);
+
+        print(List.of(), false);
+
+        assertThat(out.toString()).contains("3 results of 1 benchmark, 2026-05-01 to 2026-05-03");
+    }
+
     @Test
     void printsACurveAndTheStepsOfEachBenchmark() {
         assertThat(print(List.of(), false)).isEqualTo(Exit.OK);
