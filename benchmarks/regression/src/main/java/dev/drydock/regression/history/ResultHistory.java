@@ -87,6 +87,11 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
             times.forEach((quantity, time) -> ((TimeLevels)
                             quantities.computeIfAbsent(quantity, any -> new TimeLevels(benchmark)))
                     .add(oldBuild, newBuild, result.at(), time));
+            quantities.forEach((quantity, known) -> {
+                if (known instanceof TimeLevels timed && !times.containsKey(quantity)) {
+                    timed.addUntimed(oldBuild, newBuild);
+                }
+            });
             int jdk = ComparedBenchmark.jdk(result.machine()).orElse(0);
             result.counts()
                     .forEach((name, count) -> ((CountLevels) quantities.computeIfAbsent(

@@ -10,13 +10,17 @@ import dev.drydock.stats.Steps.Step;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Converts the times of a benchmark to a common scale. An older build that was not measured itself starts a new scale.
+ * Converts the times of a benchmark to a common scale. An older build that was not measured itself starts a new scale,
+ * unless a result without a time links it to one. That scale then goes on from its latest level, and is unsettled.
  *
  * <p>Each pair of builds has one time: its last clear result, or else its last, in the place of its first. A build's
  * level is that of its baseline times the measured change, unless that is noise, which would add up in a chain. A result
@@ -27,7 +31,13 @@ final class TimeLevels implements Levels {
     private final Benchmark benchmark;
     private final Map<String, Level> levels = new HashMap<>();
     private final Map<String, List<Level>> scales = new LinkedHashMap<>();
-    private final Map<List<String>, Timed> times = new LinkedHashMap<>();
+    private final Map<List<String>, Optional<Timed>> times = new LinkedHashMap<>();
+
+    /** For each build without a time, the build whose level it is assumed to have. */
+    private final Map<String, String> standIns = new HashMap<>();
+
+    /** The references of the scales that rest on such an assumption. */
+    private final Set<String> bridged = new HashSet<>();
 
     /**
      * A result on a scale.
@@ -59,14 +69,39 @@ final class TimeLevels implements Levels {
 
     /** Adds a change of time. */
     void add(String oldBuild, String newBuild, String at, Change time) {
-        times.merge(List.of(oldBuild, newBuild), new Timed(at, time), Timed::then);
+        Timed next = new Timed(at, time);
+        times.merge(
+                List.of(oldBuild, newBuild),
+                Optional.of(next),
+                (was, now) -> was.map(first -> first.then(next)).or(() -> now));
+    }
+
+    /** Adds a result that has no time. */
+    void addUntimed(String oldBuild, String newBuild) {
+        times.putIfAbsent(List.of(oldBuild, newBuild), Optional.empty());
+    }
+
+    private void link(String oldBuild, String newBuild) {
+        Level old = levels.get(orStandIn(oldBuild));
+        if (old != null) {
+            standIns.putIfAbsent(
+                    newBuild, scales.get(old.reference).getLast().point.build());
+        }
+    }
+
+    private String orStandIn(String build) {
+        return levels.containsKey(build) ? build : standIns.getOrDefault(build, build);
     }
 
     private void place(String oldBuild, String newBuild, Timed result, double margin) {
-        Level old = levels.computeIfAbsent(oldBuild, build -> Level.of(build, new Point(build, "", 1)));
+        String baseline = orStandIn(oldBuild);
+        Level old = levels.computeIfAbsent(baseline, build -> Level.of(build, new Point(build, "", 1)));
+        if (!baseline.equals(oldBuild)) {
+            bridged.add(old.reference);
+        }
         List<Level> scale = scales.getOrDefault(old.reference, List.of(old));
         old = old.doubtful ? settle(old, scale, margin) : old;
-        levels.put(oldBuild, old);
+        levels.put(baseline, old);
         double previous = scale.getLast().firm;
         double expected = previous / old.firm - 1;
         Change time = result.time;
@@ -141,7 +176,9 @@ final class TimeLevels implements Levels {
 
     @Override
     public List<Curve> curves(String quantity, double margin) {
-        times.forEach((builds, result) -> place(builds.getFirst(), builds.getLast(), result, margin));
+        times.forEach((builds, result) -> result.ifPresentOrElse(
+                timed -> place(builds.getFirst(), builds.getLast(), timed, margin),
+                () -> link(builds.getFirst(), builds.getLast())));
         return scales.values().stream()
                 .map(scale -> curve(quantity, scale, margin))
                 .toList();
@@ -161,6 +198,6 @@ final class TimeLevels implements Levels {
                 scale.getFirst().reference,
                 scale.stream().map(Level::point).toList(),
                 steps,
-                unclear || Steps.mayHide(values, steps, margin));
+                unclear || bridged.contains(scale.getFirst().reference) || Steps.mayHide(values, steps, margin));
     }
 }

@@ -90,6 +90,37 @@ class GeneratedHistoryTest {
         assertThat(assertTrueSteps("corrected results").unsettled()).isFalse();
     }
 
+    /** Any build but the first of a level may have only counts, as when its baseline could no longer be run. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void resultsWithoutTimesHideNoStep(int seed) throws IOException {
+        random = new Random(seed);
+        shape = Shape.values()[seed % 3];
+        List<Integer> untimed = new ArrayList<>();
+        for (int level = 0; level < 3; level++) {
+            addLevel(level == 0 ? 1 : factor());
+            for (int left = 1 + random.nextInt(2); left > 0; left--) {
+                int build = truth.size();
+                untimed.add(build);
+                truth.add(truth.getLast());
+                baselines.add(shape == Shape.CHAIN ? build - 1 : baselines.getLast());
+                addBytes(baselines.getLast(), build, 24, 24, 21);
+                lines.add(lines.removeLast().replace("\"verdict", "\"mode\":\"avgt\",\"verdict"));
+            }
+        }
+
+        Curve curve = curve();
+        assertThat(curve.steps().stream().map(step -> curve.since(step).build()))
+                .containsExactlyElementsOf(planted);
+        assertThat(curve.points()).hasSize(lines.size() - untimed.size());
+        if (shape == Shape.CHAIN) {
+            assertThat(curve.unsettled()).isTrue();
+        }
+
+        untimed.forEach(build -> lines.add(clear(build, 1)));
+        assertTrueSteps("times that were measured later");
+    }
+
     /** Slowdowns of any size above the noise, however close to each other, and the history after every result. */
     @ParameterizedTest
     @MethodSource("seeds")
