@@ -3,6 +3,8 @@ package dev.drydock.regression.build;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.regression.turns.BenchmarkJava;
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -50,6 +52,23 @@ record BuildHost(Path kept, Optional<Path> home, List<Path> application, String 
         }
         throw new EnvironmentException(
                 "Cannot store builds, because there is no home folder: set" + " XDG_CACHE_HOME to a folder.");
+    }
+
+    /** Describes the JDK that builds a folder. Its path does not suffice, because updates and version managers keep that. */
+    String jdkOf(Path folder) {
+        String path = environment(folder).getOrDefault("JAVA_HOME", "");
+        if (!path.isEmpty()) {
+            try {
+                return path + "\0" + Files.readString(Path.of(path, "release"));
+            } catch (IOException | InvalidPathException e) {
+                // Java itself can tell, but more slowly.
+            }
+        }
+        return path + "\0"
+                + BenchmarkJava.ofUser().stream()
+                        .findFirst()
+                        .map(BenchmarkJava::toString)
+                        .orElse("");
     }
 
     /** Environment variables for the process that builds a folder. */

@@ -237,7 +237,7 @@ final class ProjectBuilds {
                 named().flatMap(jar -> project.within(absolute(jar), Path.of("")))
                         .map(Path::toString)
                         .orElse(""),
-                machine.environment(project.folder()).getOrDefault("JAVA_HOME", ""));
+                machine.jdkOf(project.folder()));
         return commit.substring(0, 12) + "-" + BuildCache.checksum(how).substring(0, 8);
     }
 }

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -107,6 +108,20 @@ class CommitBuildTest {
         new Builds(repository.options(Repository.BUILD + " && true"), repository.machine()).baseline("HEAD~1");
 
         assertThat(repository.built()).isEqualTo(2);
+    }
+
+    @Test
+    void anotherJdkInTheSamePlaceBuildsItAgain() throws Exception {
+        Path jdk = Files.createDirectories(place.resolve("jdk"));
+        BuildHost machine =
+                new BuildHost(repository.kept(), Optional.empty(), List.of(), "", Optional.of(jdk.toString()));
+
+        for (String version : List.of("17.0.1", "25.0.1", "25.0.2", "17.0.1")) {
+            Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"" + version + "\"\n");
+            new Builds(repository.options(Repository.BUILD), machine).baseline("HEAD");
+        }
+
+        assertThat(repository.built()).isEqualTo(3);
     }
 
     @Test
