@@ -111,13 +111,27 @@ final class BuildCache {
         return known.isPresent() ? known.get() : keep(null, classPath);
     }
 
+    /** Finds a build. One that has lost files, as to a cleaner of caches, is removed, so that it can be stored again. */
     private Optional<Kept> find(String name) throws IOException {
         Path build = folder.resolve(name);
-        if (!Files.exists(build.resolve(USED)) || !use(build)) {
+        synchronized (IN_USE) {
+            boolean stored = Files.isDirectory(build);
+            if (stored && Files.exists(build.resolve(USED))) {
+                if (!use(build)) {
+                    return Optional.empty();
+                }
+                Kept kept = new Kept(checksum(IN_USE.get(build).channel()), jars(build));
+                if (kept.checksum().equals(checksum(kept.classPath()))) {
+                    Files.setLastModifiedTime(build, FileTime.from(Instant.now()));
+                    return Optional.of(kept);
+                }
+            }
+            Optional.ofNullable(IN_USE.remove(build)).ifPresent(Held::close);
+            if (stored) {
+                remove(build);
+            }
             return Optional.empty();
         }
-        Files.setLastModifiedTime(build, FileTime.from(Instant.now()));
-        return Optional.of(new Kept(checksum(IN_USE.get(build).channel()), jars(build)));
     }
 
     /**
@@ -220,7 +234,9 @@ final class BuildCache {
 
     private static List<Path> jars(Path build) throws IOException {
         try (Stream<Path> files = Files.list(build)) {
-            return files.filter(each -> !each.endsWith(USED)).sorted().toList();
+            return files.filter(each -> each.getFileName().toString().matches("(?s)\\d+-.*"))
+                    .sorted()
+                    .toList();
         }
     }
 
@@ -261,14 +277,22 @@ final class BuildCache {
             if (held.isPresent()) {
                 Held lock = held.get();
                 try {
-                    // No other process looks for it under its new name.
-                    Path leaving = folder.resolve("draft-" + UUID.randomUUID());
-                    Files.move(build, leaving, StandardCopyOption.ATOMIC_MOVE);
-                    removeQuietly(leaving);
+                    remove(build);
                 } finally {
                     lock.close();
                 }
             }
+        }
+    }
+
+    private void remove(Path build) throws IOException {
+        // No other process looks for it under its new name.
+        Path leaving = folder.resolve("draft-" + UUID.randomUUID());
+        try {
+            Files.move(build, leaving, StandardCopyOption.ATOMIC_MOVE);
+            removeQuietly(leaving);
+        } catch (NoSuchFileException e) {
+            // Another process was faster.
         }
     }
 

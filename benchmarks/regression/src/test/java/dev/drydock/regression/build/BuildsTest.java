@@ -16,6 +16,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Files as builds, and jars that a build has made. */
 @Tag("process")
@@ -53,6 +55,28 @@ class BuildsTest {
         assertThat(Jars.text(build.classPath().get(0), Build.BENCHMARK_LIST)).isEqualTo("one");
         assertThat(here().baseline("old.jar").build().orElseThrow().name()).isNotEqualTo(build.name());
         assertThat(here().baseline(file("old.jar").toString()).build()).isPresent();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"*.jar", "000-*", "001-*", "used", "*"})
+    void anyPartOfTheCacheMayBeDeleted(String files) throws Exception {
+        Repository.jar(file("lib/a.jar"), "a");
+        Repository.jar(file("lib/b.jar"), "b");
+        repository.commitAll("one");
+        Builds builds = builds("true", "lib");
+
+        for (int run = 0; run < 2; run++) {
+            for (String words : List.of("lib", "HEAD")) {
+                Build build = builds.baseline(words).build().orElseThrow();
+                assertThat(versions(build)).containsExactly("a", "b");
+                try (var deleted =
+                        Files.newDirectoryStream(build.classPath().getFirst().getParent(), files)) {
+                    for (Path each : deleted) {
+                        Files.delete(each);
+                    }
+                }
+            }
+        }
     }
 
     @Test
