@@ -24,8 +24,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -35,7 +37,7 @@ import java.util.stream.Stream;
  */
 final class BuildCache {
     /** Maximum number of each kind: builds of commits are expensive, copies of jars are not. */
-    private static final Map<String, Integer> MOST = Map.of("commit-", 10, "copy-", 5);
+    private static final Map<String, Integer> MOST = Map.of("commit-", 10, "copy-", 5, "detached-", 5);
 
     private static final int MAX_LOGS = 20;
 
@@ -96,7 +98,7 @@ final class BuildCache {
 
     /** Stores the build of a commit. */
     Kept storeCommit(String name, List<Path> classPath) throws IOException {
-        return keep("commit-" + name, classPath);
+        return keep("commit-" + name, classPath, Files::copy);
     }
 
     /**
@@ -108,7 +110,7 @@ final class BuildCache {
             return new Kept("", classPath);
         }
         Optional<Kept> known = find("copy-" + checksum(classPath));
-        return known.isPresent() ? known.get() : keep(null, classPath);
+        return known.isPresent() ? known.get() : keep(null, classPath, Files::copy);
     }
 
     /** Finds a build. One that has lost files, as to a cleaner of caches, is removed, so that it can be stored again. */
@@ -123,7 +125,7 @@ final class BuildCache {
                 Kept kept = new Kept(checksum(IN_USE.get(build).channel()), jars(build));
                 if (kept.checksum().equals(checksum(kept.classPath()))) {
                     Files.setLastModifiedTime(build, FileTime.from(Instant.now()));
-                    return Optional.of(kept);
+                    return Optional.of(detached(kept));
                 }
             }
             Optional.ofNullable(IN_USE.remove(build)).ifPresent(Held::close);
@@ -132,6 +134,26 @@ final class BuildCache {
             }
             return Optional.empty();
         }
+    }
+
+    /**
+     * If a manifest names another jar of its build by an absolute path, Java would load today's file instead of the copy. Such a
+     * build is run from a second copy without these entries. The first stays as it is, because its checksum names it.
+     */
+    private Kept detached(Kept build) throws IOException {
+        Set<String> copied = build.classPath().stream()
+                .map(jar -> jar.getFileName().toString().split("-", 2)[1])
+                .collect(Collectors.toSet());
+        if (build.classPath().stream()
+                .allMatch(jar -> ClassPath.originals(jar, copied).isEmpty())) {
+            return build;
+        }
+        String name = "detached-" + build.checksum();
+        Optional<Kept> known = find(name);
+        Kept copy = known.isPresent()
+                ? known.get()
+                : keep(name, build.classPath(), (from, to) -> ClassPath.copyWithoutOriginals(from, to, copied));
+        return new Kept(build.checksum(), copy.classPath());
     }
 
     /**
@@ -162,18 +184,22 @@ final class BuildCache {
         }
     }
 
+    private interface Copier {
+        void copy(Path from, Path to) throws IOException;
+    }
+
     /** Copies jars; without a name, the checksum of the copy becomes the name. */
-    private Kept keep(String name, List<Path> classPath) throws IOException {
+    private Kept keep(String name, List<Path> classPath, Copier copier) throws IOException {
         Path draft = folder.resolve("draft-" + UUID.randomUUID());
         Files.createDirectories(draft);
         Cleanup cleanup = Cleanup.later(() -> removeQuietly(draft));
         try {
-            List<String> checksums = new ArrayList<>();
+            List<Path> copies = new ArrayList<>();
             for (Path jar : classPath) {
-                String copy = "%03d-%s".formatted(checksums.size(), jar.getFileName());
-                checksums.add(copied(jar, draft.resolve(copy)));
+                copies.add(draft.resolve("%03d-%s".formatted(copies.size(), jar.getFileName())));
+                copier.copy(jar, copies.getLast());
             }
-            String checksum = together(checksums);
+            String checksum = checksum(copies);
             Files.writeString(draft.resolve(USED), checksum + "\n");
             Path build = folder.resolve(name == null ? "copy-" + checksum : name);
             try {
@@ -193,15 +219,6 @@ final class BuildCache {
         }
     }
 
-    private static String copied(Path from, Path to) throws IOException {
-        MessageDigest digest = sha256();
-        try (InputStream in = Files.newInputStream(from);
-                OutputStream out = new DigestOutputStream(Files.newOutputStream(to), digest)) {
-            in.transferTo(out);
-        }
-        return HexFormat.of().formatHex(digest.digest());
-    }
-
     /** Checksum of jars, independent of their location; for a single jar its SHA-256. */
     static String checksum(List<Path> classPath) throws IOException {
         List<String> checksums = new ArrayList<>();
@@ -212,10 +229,6 @@ final class BuildCache {
             }
             checksums.add(HexFormat.of().formatHex(digest.digest()));
         }
-        return together(checksums);
-    }
-
-    private static String together(List<String> checksums) {
         return checksums.size() == 1 ? checksums.get(0) : checksum(String.join("\n", checksums));
     }
 

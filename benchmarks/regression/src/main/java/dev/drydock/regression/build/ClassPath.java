@@ -2,18 +2,24 @@ package dev.drydock.regression.build;
 
 import dev.drydock.protocol.InputException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.jar.Attributes;
+import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
+import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Stream;
+import java.util.zip.Deflater;
 
 /** Reads class paths: jars that belong together, and their contents. */
 final class ClassPath {
@@ -81,6 +87,50 @@ final class ClassPath {
             return listed(jar).stream().filter(entry -> entry.matches("(?!/|file:).*[./]"));
         } catch (IOException e) {
             return Stream.empty();
+        }
+    }
+
+    /** Returns the absolute entries of a jar's manifest that lead to files of these names; none if it is unreadable. */
+    static List<String> originals(Path jar, Set<String> names) {
+        try {
+            return listed(jar).stream()
+                    .filter(entry -> entry.matches("(/|file:).*[^/]"))
+                    .filter(entry -> {
+                        Path path = beside(jar, entry);
+                        return path != null && names.contains(String.valueOf(path.getFileName()));
+                    })
+                    .toList();
+        } catch (IOException e) {
+            return List.of();
+        }
+    }
+
+    /** Copies a jar without its {@link #originals}. If it has any, it also loses its signatures, which cover the manifest. */
+    static void copyWithoutOriginals(Path jar, Path to, Set<String> names) throws IOException {
+        List<String> entries = originals(jar, names);
+        if (entries.isEmpty()) {
+            Files.copy(jar, to);
+            return;
+        }
+        List<String> others = new ArrayList<>(listed(jar));
+        others.removeAll(entries);
+        try (JarFile file = new JarFile(jar.toFile(), false)) {
+            Manifest manifest = file.getManifest();
+            manifest.getMainAttributes().putIfAbsent(Attributes.Name.MANIFEST_VERSION, "1.0");
+            manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, String.join(" ", others));
+            try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(to), manifest)) {
+                out.setLevel(Deflater.BEST_SPEED);
+                Set<String> written = new HashSet<>();
+                for (JarEntry entry : Collections.list(file.entries())) {
+                    String name = entry.getName();
+                    if (!name.matches("(?i)META-INF/(MANIFEST\\.MF|[^/]*\\.SF)") && written.add(name)) {
+                        out.putNextEntry(new JarEntry(name));
+                        try (InputStream in = file.getInputStream(entry)) {
+                            in.transferTo(out);
+                        }
+                    }
+                }
+            }
         }
     }
 

@@ -7,6 +7,8 @@ import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
 import dev.drydock.regression.Build;
 import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -295,6 +297,32 @@ class BuildsTest {
 
         for (String jar : List.of("v1/old.jar", "latest.jar")) {
             assertThat(versions(builds(null, jar).current())).as(jar).containsOnlyOnce("library");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "PATH/", "file:PATH/"})
+    void javaLoadsTheLibrariesOfABuildAsTheyWere(String start) throws Exception {
+        String listed =
+                "Class-Path: " + start.replace("PATH", repository.folder().toString());
+        Repository.jar(file("old.jar"), listed + "a.jar\n", "META-INF/MANIFEST.MF");
+        Repository.jar(file("a.jar"), listed + "b.jar\n", "META-INF/MANIFEST.MF");
+        Repository.jar(file("b.jar"), "then", "size");
+        String checksum = BuildCache.checksum(List.of(file("old.jar"), file("a.jar"), file("b.jar")));
+        Build first = here().baseline("old.jar").build().orElseThrow();
+        Build again = here().baseline("old.jar").build().orElseThrow();
+
+        Repository.jar(file("b.jar"), "today", "size", "added");
+
+        assertThat(again).isEqualTo(first);
+        assertThat(first.name()).isEqualTo("old.jar@" + checksum.substring(0, 8));
+        URL[] jars = new URL[first.classPath().size()];
+        for (int i = 0; i < jars.length; i++) {
+            jars[i] = first.classPath().get(i).toUri().toURL();
+        }
+        try (URLClassLoader loader = new URLClassLoader(jars, null)) {
+            assertThat(loader.getResourceAsStream("size")).hasContent("then");
+            assertThat(loader.getResource("added")).isNull();
         }
     }
 
