@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * User options for builds.
@@ -30,8 +31,14 @@ public record BuildOptions(
 
     /** Warns if a jar of the new build may lack the latest changes. */
     void warnIfOutdated(Path jar) throws IOException {
+        warnIfOutdated(jar, file -> true);
+    }
+
+    /** Warns only if the newer file is one that matters. */
+    void warnIfOutdated(Path jar, Predicate<String> matters) throws IOException {
         try {
             Checkout.sourceNewerThan(folder.resolve(jar).normalize())
+                    .filter(matters)
                     .ifPresent(source -> notes.accept("warning: " + jar + " is older than " + source
                             + " and was not rebuilt. If it should be, give --build a command that creates it."));
         } catch (EnvironmentException e) {

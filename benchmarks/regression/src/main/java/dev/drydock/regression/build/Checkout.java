@@ -3,9 +3,12 @@ package dev.drydock.regression.build;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.regression.history.ResultFile;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -18,9 +21,12 @@ import java.util.stream.Stream;
  * @param top the root folder of the checkout
  */
 record Checkout(Path top, Git git) {
-    /** Files that can be part of a build. Other new files, such as results, do not make it a different build. */
+    /** Files that are surely part of a build. It may read others too, but a new one of those does not rename it. */
     private static final Pattern SOURCE = Pattern.compile(
             "(^|.*/)src/.*|.*\\.(java|kt|kts|scala|groovy|gradle|xml|properties|toml)|.*/", Pattern.DOTALL);
+
+    private static final Pattern COUNTS = Pattern.compile("\\{\\s*\"jdk\":\\s*\\d+,\\s*\"counts\":");
+    private static final int COUNTS_BYTES = 64;
 
     private static final Pattern FULL_NAME = Pattern.compile("[0-9a-f]{40,64}");
     private static final Pattern ABBREVIATION = Pattern.compile("[0-9a-f]{7,39}");
@@ -73,12 +79,41 @@ record Checkout(Path top, Git git) {
         Git.Answer tracked = git.need(
                 "status", "--porcelain", "-z", "--no-renames", "--untracked-files=no", "--ignore-submodules=untracked");
         return !entries(tracked).map(entry -> entry.substring("XY ".length())).allMatch(this::isSavedResults)
-                || untracked(top).anyMatch(SOURCE.asMatchPredicate());
+                || untracked(top).anyMatch(Checkout::isSource);
     }
 
     /** A history may be committed, but saving a result to it does not make another build. */
     private boolean isSavedResults(String name) {
-        return !SOURCE.matcher(name).matches() && ResultFile.beginsWithResult(top.resolve(name));
+        return !isSource(name) && ResultFile.beginsWithResult(top.resolve(name));
+    }
+
+    static boolean isSource(String name) {
+        return SOURCE.matcher(name).matches();
+    }
+
+    /** Returns true if a build here may read a file that the last commit lacks. */
+    boolean hasNewInputs() {
+        return !untracked(top).allMatch(this::isOutput);
+    }
+
+    /** Returns true for what comparisons leave in a checkout: results, their page, counts and logs. */
+    private boolean isOutput(String name) {
+        return !isSource(name)
+                && (name.endsWith(".log")
+                        || isSavedResults(name.replaceFirst("\\.html$", ".jsonl"))
+                        || isCounts(top.resolve(name)));
+    }
+
+    private static boolean isCounts(Path file) {
+        if (!Files.isRegularFile(file)) {
+            return false;
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            return COUNTS.matcher(new String(in.readNBytes(COUNTS_BYTES), StandardCharsets.UTF_8))
+                    .lookingAt();
+        } catch (IOException unreadable) {
+            return false;
+        }
     }
 
     /** Lists the new files of a checkout and of its submodules. */
@@ -97,7 +132,10 @@ record Checkout(Path top, Git git) {
         return Stream.of(list.text().split("\0", -1)).filter(entry -> !entry.isEmpty());
     }
 
-    /** Finds a source that was changed after a jar, or the last jar of a folder, was written in a checkout. */
+    /**
+     * Finds a file that was changed after a jar, or the last jar of a folder, was written in a checkout: a source, or else any
+     * tracked file that a build may read. Other new files do not count, because a redirected output would outdate every jar.
+     */
     static Optional<String> sourceNewerThan(Path file) throws IOException {
         Path jar = Files.isDirectory(file) ? ClassPath.newest(ClassPath.of(file, file.toString())) : file;
         FileTime written = Files.getLastModifiedTime(jar);
@@ -105,9 +143,11 @@ record Checkout(Path top, Git git) {
     }
 
     private Optional<String> sourceNewerThan(FileTime written) {
-        return Stream.concat(entries(git.need("ls-files", "-z", "--recurse-submodules")), untracked(top))
-                .filter(name -> SOURCE.matcher(name).matches() && isNewer(top.resolve(name), written))
-                .findFirst();
+        return Stream.concat(
+                        entries(git.need("ls-files", "-z", "--recurse-submodules")),
+                        untracked(top).filter(Checkout::isSource))
+                .filter(name -> isNewer(top.resolve(name), written) && !isOutput(name))
+                .min(Comparator.comparing(name -> !isSource(name)));
     }
 
     private static boolean isNewer(Path source, FileTime than) {

@@ -48,7 +48,7 @@ final class ProjectBuilds {
         Optional<Checkout> checkout = project.checkout();
         Optional<String> head = checkout.isPresent() ? checkout.get().commit("HEAD") : Optional.empty();
         boolean changed = checkout.isPresent() && checkout.get().hasChanges();
-        if (head.isPresent() && !changed) {
+        if (head.isPresent() && !changed && !checkout.get().hasNewInputs()) {
             Optional<Kept> known = kept.ofCommit(key(head.get()));
             if (known.isPresent()) {
                 return new Built(checkout.get().shortName(head.get()), known.get());
@@ -75,7 +75,9 @@ final class ProjectBuilds {
         List<Path> jars = make(name, log, folder, named().map(this::absolute), kept.log(log + ".pid"));
         Path newest = ClassPath.newest(jars);
         if (Files.getLastModifiedTime(newest).toInstant().isBefore(start)) {
-            options.warnIfOutdated(newest);
+            // An incremental build rightly ignores many other files, unless it has written another jar.
+            boolean replaced = BenchmarkJars.successor(newest).isPresent();
+            options.warnIfOutdated(newest, file -> replaced || Checkout.isSource(file));
         }
         return kept.copy(jars);
     }

@@ -198,6 +198,31 @@ class BuildsTest {
         assertThat(versions(builds(null, "new.jar").current())).containsExactly("outdated");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anyTrackedFileOutdatesAJar(boolean committed) throws Exception {
+        String jar = "app/target/app-1.jar";
+        twoModules("1", "fast");
+        for (String source : List.of("pom.xml", "app/pom.xml")) {
+            Files.setLastModifiedTime(file(source), FileTime.fromMillis(0));
+        }
+        outdated(jar);
+        outdated("out/other.jar");
+        Repository.jar(file("bench.jar"), "slow");
+        if (committed) {
+            repository.commitAll("slow");
+        }
+
+        assertThat(versions(builds(null, jar).current())).containsExactly("slow");
+        builds(null, "out/other.jar").current();
+        assertThat(repository.notes().getLast()).startsWith("warning: out/other.jar is older");
+
+        // An incremental build knows better which of these files it needs.
+        repository.notes().clear();
+        builds("true", "out/other.jar").current();
+        assertThat(repository.notes()).noneMatch(note -> note.startsWith("warning"));
+    }
+
     @Test
     void anOutdatedJarThatCannotBeRebuiltIsNotComparedWithACommit() throws Exception {
         twoModules("1", "fast");
@@ -232,7 +257,8 @@ class BuildsTest {
     void anOutdatedJarIsNeverMeasuredInSilence() throws Exception {
         twoModules("2", "slow");
         Files.writeString(file("mvnw"), "#!/bin/sh");
-        Files.move(file("bench.jar"), file("classes"));
+        Files.delete(file("bench.jar"));
+        Repository.jar(file("classes"), "slow");
         String jar = "app/target/app-1.jar";
         outdated(jar);
         assertThat(List.of(

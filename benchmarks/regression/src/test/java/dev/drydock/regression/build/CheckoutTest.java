@@ -13,6 +13,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Repositories of every shape. */
 @Tag("process")
@@ -182,6 +184,40 @@ class CheckoutTest {
 
         assertThat(repository.builds().current()).isEqualTo(baseline);
         assertThat(repository.built()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"src/new.jar", "resources/new.jar", "new.jar"})
+    void aNewFileIsBuiltWhateverTheCacheHolds(String name) throws Exception {
+        repository.commit("one");
+        String build = Repository.BUILD + "; test ! -f " + name + " || cp " + name + " target/benchmarks.jar";
+        Builds builds = new Builds(repository.options(build), repository.machine());
+        Repository.jar(repository.folder().resolve(name), "new");
+        Build cold = builds.current();
+
+        builds.baseline("HEAD");
+
+        assertThat(version(cold)).isEqualTo("new");
+        assertThat(builds.current()).isEqualTo(cold);
+    }
+
+    @Test
+    void theOutputsOfAComparisonAreNoPartOfABuild() throws Exception {
+        repository.commit("one");
+        Build baseline = repository.builds().baseline("HEAD").build().orElseThrow();
+        Path folder = repository.folder();
+        Files.writeString(folder.resolve("history.jsonl"), """
+                {"benchmark":"A.a","verdict":"faster","old":"a","new":"b"}
+                """);
+        Files.writeString(folder.resolve("history.html"), "curves");
+        Files.writeString(folder.resolve("counts.json"), "{\"jdk\": 25, \"counts\": [\n]}\n");
+        Files.writeString(folder.resolve("bench.log"), "Building ...");
+
+        assertThat(repository.builds().current()).isEqualTo(baseline);
+        assertThat(repository.built()).isEqualTo(1);
+
+        Files.writeString(folder.resolve("output.txt"), "Building ...");
+        assertThat(repository.builds().current().name()).isEqualTo(baseline.name());
     }
 
     @Test
