@@ -50,7 +50,11 @@ public final class Builds {
     public Build current() {
         try {
             if (options.command().isPresent()) {
-                return finished(project().current());
+                Built built = project().current();
+                return finished(
+                        options.jar().isPresent()
+                                ? unlessLeftOver(built, options.jar().get())
+                                : built);
             }
             if (options.jar().isPresent()) {
                 return finished(named(options.jar().get()));
@@ -225,26 +229,40 @@ public final class Builds {
         if (source.isEmpty()) {
             return given;
         }
-        String outdated = jar + " is older than " + source.get();
         if (isProduct(jar)) {
-            options.notes().accept(outdated + ", so the project is built first.");
+            options.notes().accept(jar + " is older than " + source.get() + ", so the project is built first.");
             Optional<Built> built = rebuilt();
-            if (built.isPresent()
-                    && (!built.get().kept().checksum().equals(given.kept().checksum())
-                            || Checkout.sourceNewerThan(file).isEmpty())) {
-                return built.get();
-            }
-            Optional<Path> successor = BenchmarkJars.successor(file);
-            if (againstCommit && successor.isPresent()) {
-                throw new InputException(outdated + ", and the build did not renew it. Use --jar "
-                        + jar.resolveSibling(successor.get().getFileName())
-                        + ", which is newer. To measure the old jar, move it out of its folder.");
-            }
             if (built.isPresent()) {
-                return given;
+                Built made = unlessLeftOver(built.get(), jar);
+                boolean same = made.kept().checksum().equals(given.kept().checksum());
+                return same && Checkout.sourceNewerThan(file).isPresent() ? given : made;
             }
         }
         options.warnIfOutdated(jar);
+        return given;
+    }
+
+    /**
+     * Returns the result of a build, unless the build has left the named jar outdated and written another, as after a change of
+     * version. That jar is not the working tree: it keeps its own name, and is not compared with a commit.
+     */
+    private Built unlessLeftOver(Built built, Path jar) throws IOException {
+        Path file = options.folder().resolve(jar).normalize();
+        Optional<Path> successor = Files.isRegularFile(file) ? BenchmarkJars.successor(file) : Optional.empty();
+        Optional<String> source = successor.isPresent() ? Checkout.sourceNewerThan(file) : Optional.empty();
+        if (source.isEmpty()) {
+            return built;
+        }
+        Built given = ofFile(jar.toString(), "--jar");
+        if (!given.kept().checksum().equals(built.kept().checksum())) {
+            return built;
+        }
+        if (againstCommit) {
+            throw new InputException(jar + " is older than " + source.get()
+                    + ", and the build did not renew it. Use --jar "
+                    + jar.resolveSibling(successor.get().getFileName())
+                    + ", which is newer. To measure the old jar, move it out of its folder.");
+        }
         return given;
     }
 

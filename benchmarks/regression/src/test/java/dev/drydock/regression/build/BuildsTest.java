@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Files as builds, and jars that a build has made. */
@@ -237,16 +238,19 @@ class BuildsTest {
         assertThatThrownBy(builds::current).hasMessageContaining("failed with status 1");
     }
 
-    @Test
-    void aNewVersionRenamesTheJarOfAModule() throws Exception {
+    @ParameterizedTest
+    @NullSource
+    @ValueSource(strings = "./mvnw")
+    void aNewVersionRenamesTheJarOfAModule(String build) throws Exception {
         twoModules("1", "fast");
         twoModules("2", "slow");
         outdated("app/target/app-1.jar");
-        Builds old = builds(null, "app/target/app-1.jar");
+        Builds old = builds(build, "app/target/app-1.jar");
+        assertThat(old.current().name()).startsWith("app/target/app-1.jar@");
         old.baseline("HEAD^");
 
         assertThatThrownBy(old::current).hasMessageContaining("Use --jar app/target/app-2.jar");
-        assertThat(versions(builds(null, "app/target/app-2.jar")
+        assertThat(versions(builds(build, "app/target/app-2.jar")
                         .baseline("HEAD^")
                         .build()
                         .orElseThrow()))
