@@ -35,7 +35,8 @@ final class OwnCounts {
             String name = result.getLabel();
             if (result instanceof ScalarResult) {
                 totals.put(name, result.getScore());
-            } else if (result != primary && !benchmark.getThreadGroupLabels().contains(name)) {
+            } else if (!result.getRole().isPrimary()
+                    && !benchmark.getThreadGroupLabels().contains(name)) {
                 double ratio = benchmark.getMode() == Mode.Throughput
                         ? result.getScore() / primary.getScore()
                         : primary.getScore() / result.getScore();
