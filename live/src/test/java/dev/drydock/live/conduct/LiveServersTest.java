@@ -158,7 +158,7 @@ class LiveServersTest {
 
     @Test
     @Tag("simulation")
-    void aDrainedServerIsListedWhenItRunsAgain() throws InterruptedException {
+    void aDrainedServerIsListedWhenItRunsAgain() {
         startsSlowly = true;
         setTroubles(new Trouble.Drain(), new Trouble.Crash(false));
         setTroubles();
@@ -166,10 +166,7 @@ class LiveServersTest {
 
         first.ready(System.nanoTime());
 
-        long deadline = System.nanoTime() + HangGuard.NANOS;
-        while (listed().equals("[1]") && System.nanoTime() < deadline) {
-            Thread.sleep(5);
-        }
+        HangGuard.await("a new list", () -> !listed().equals("[1]"));
         assertThat(listed()).isEqualTo("[0,1]");
     }
 

@@ -30,8 +30,8 @@ class ComparedBytesTest {
             100/116 100/116 100/116 100/116 100/116 100/116 | 104/120 104/120 120 120 120 104/120 | more | bursts hide no rise
             """)
     void twoBuilds(String old, String now, String answer, String why) {
-        String[] before = old.split(" ");
-        String[] after = now.split(" ");
+        String[] before = old.split(" ", -1);
+        String[] after = now.split(" ", -1);
         for (int i = 0; i < before.length; i++) {
             bytes.add(Stream.concat(fork(0, before[i]), fork(1, after[i])).toList(), 0);
         }
@@ -91,13 +91,13 @@ class ComparedBytesTest {
 
     private void since(Count saved, String forks) {
         bytes.addSaved(saved, "2027-01-01");
-        for (String each : forks.split(" ")) {
+        for (String each : forks.split(" ", -1)) {
             bytes.add(fork(0, each).toList(), 1);
         }
     }
 
     private static Stream<ProcessTurn> fork(int side, String text) {
-        String[] figures = text.split("/");
+        String[] figures = text.split("/", -1);
         double lowest = Double.parseDouble(figures[0]);
         return Stream.of(lowest, 2 * Double.parseDouble(figures[figures.length - 1]) - lowest)
                 .map(each -> new ProcessTurn(side, false, 10, 1, 1, each, Map.of()));
