@@ -26,21 +26,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -73,6 +63,7 @@ final class BenchCounts {
     private final Builds builds;
     private final BenchCountsText text;
     private final AcceptedCounts accepted;
+    private final BenchSelection selection;
 
     /** Names that have further lines in the file with other counts, as after a merge. */
     private final List<String> conflicting;
@@ -109,6 +100,7 @@ final class BenchCounts {
         this.text = text;
         AcceptedCounts lines = read();
         this.accepted = lines.accepting(List.of(), lines.jdk());
+        this.selection = new BenchSelection(accepted, accept, flags);
         this.conflicting = lines.all().stream()
                 .filter(not(accepted.all()::contains))
                 .map(each -> Visible.of(each.benchmark().name()))
@@ -131,27 +123,22 @@ final class BenchCounts {
         return AcceptedCounts.read(file);
     }
 
-    /** Returns true if everything in the file is measured. */
-    private boolean isWholeFile() {
-        return flags.patterns().isEmpty() && !accepted.all().isEmpty();
-    }
-
     /** Measures, reports changes, and returns the exit status. */
     int run() throws Mistakes, IOException {
-        Stream.concat(Stream.of(FIXED), isWholeFile() ? Stream.of("p") : Stream.empty())
+        Stream.concat(Stream.of(FIXED), selection.isWholeFile() ? Stream.of("p") : Stream.empty())
                 .filter(flags::has)
                 .forEach(flag -> text.note("warning: --counts overrides -" + flag));
         Stream.of(WITHOUT_EFFECT)
                 .filter(flags::has)
                 .forEach(flag -> text.note("warning: -" + flag + " has no effect with --counts"));
-        if (flags.has("e") && isWholeFile() && accepted.all().stream().anyMatch(Counted::isScenario)) {
+        if (flags.has("e") && selection.isWholeFile() && accepted.all().stream().anyMatch(Counted::isScenario)) {
             text.note("warning: -e does not exclude scenarios; name those to check instead");
         }
         conflicting.forEach(name -> text.note("warning: " + file + " has conflicting lines for " + name
                 + ", and only the first counts; --accept removes the others"));
         List<MeasuredScenario> scenarios = scenarios();
-        List<String> patterns = patterns();
-        boolean hasMethods = !patterns.isEmpty() || (flags.patterns().isEmpty() && !isWholeFile());
+        List<String> patterns = selection.patterns();
+        boolean hasMethods = !patterns.isEmpty() || (flags.patterns().isEmpty() && !selection.isWholeFile());
         Optional<Build> build = hasMethods ? Optional.of(builds.current(false)) : Optional.empty();
         BenchmarkJava java = build.map(
                         each -> BenchMachine.java(flags, List.of(each), wantedJdk(scenarios), text::note))
@@ -159,7 +146,8 @@ final class BenchCounts {
         CountsCheck check = checkOn(java.feature(), !scenarios.isEmpty());
         Path log = Files.createTempFile("drydock-counts", ".log");
         try {
-            build.ifPresent(each -> removed(measureMethods(each, java, patterns, check, log))
+            build.ifPresent(each -> selection
+                    .removed(measureMethods(each, java, patterns, check, log))
                     .forEach(gone -> add(new CountFinding.Gone(gone.benchmark(), gone.counts()))));
             measureScenarios(scenarios, check, log);
         } finally {
@@ -168,60 +156,8 @@ final class BenchCounts {
         if (accept) {
             accepted.accepting(findings, java.feature()).write(file);
         }
-        text.acceptWith(accepting(findings));
+        text.acceptWith(selection.accepting(findings));
         return text.summary(findings, file, accept, java, accepted.jdk());
-    }
-
-    /**
-     * Returns JMH's part of the commands that accept these findings. A pattern with --accept would reset the parameters that
-     * the file chose, so the benchmarks that differ are then named, with their values.
-     */
-    List<List<String>> accepting(List<CountFinding> found) {
-        if (isWholeFile()
-                || !hasValuesOfFile()
-                || found.stream()
-                        .map(CountFinding::benchmark)
-                        .allMatch(each -> each.isScenario() || each.params().isEmpty())) {
-            return List.of(flags.words());
-        }
-        Map<String, List<String>> values = new LinkedHashMap<>();
-        for (CountFinding finding : found) {
-            Benchmark benchmark = finding.benchmark();
-            String name = benchmark.isScenario() ? benchmark.name() : "^" + benchmark.name() + "$";
-            if (finding instanceof CountFinding.Changed
-                    || finding instanceof CountFinding.New
-                    || finding instanceof CountFinding.Gone) {
-                values.putIfAbsent(name, valuesOf(benchmark.name(), found));
-            }
-        }
-        Map<List<String>, List<String>> names = new LinkedHashMap<>();
-        values.forEach((name, words) ->
-                names.computeIfAbsent(words, any -> new ArrayList<>()).add(name));
-        return names.entrySet().stream()
-                .map(each -> Stream.of(each.getValue(), each.getKey(), flags.without())
-                        .flatMap(List::stream)
-                        .toList())
-                .toList();
-    }
-
-    /**
-     * Returns the flags that choose the file's values for the parameters that a method still has. A value with a comma can
-     * only be an annotation's.
-     */
-    private List<String> valuesOf(String method, List<CountFinding> found) {
-        Set<String> left = found.stream()
-                .filter(not(CountFinding.Gone.class::isInstance))
-                .map(CountFinding::benchmark)
-                .filter(each -> each.name().equals(method))
-                .flatMap(each -> each.params().keySet().stream())
-                .map(param -> method + "." + param)
-                .collect(Collectors.toSet());
-        return params(methods()).entrySet().stream()
-                .filter(each -> left.contains(each.getKey()))
-                .filter(each -> each.getValue().stream().noneMatch(value -> value.contains(",")))
-                .flatMap(each -> Stream.of(
-                        "-p", each.getKey().substring(method.length() + 1) + "=" + String.join(",", each.getValue())))
-                .toList();
     }
 
     /** A file is for one version of Java, and scenarios run on Drydock's own. */
@@ -229,7 +165,7 @@ final class BenchCounts {
         if (!scenarios.isEmpty()) {
             return OptionalInt.of(BenchmarkJava.own().feature());
         }
-        return accept && isWholeFile() ? OptionalInt.empty() : OptionalInt.of(accepted.jdk());
+        return accept && selection.isWholeFile() ? OptionalInt.empty() : OptionalInt.of(accepted.jdk());
     }
 
     private CountsCheck checkOn(int jdk, boolean hasScenarios) {
@@ -238,7 +174,10 @@ final class BenchCounts {
             text.note("warning: scenarios run on JDK " + own + " and the benchmarks on JDK " + jdk
                     + ", but a file of counts is for one JDK: use a separate file for the scenarios");
         }
-        if (accept && accepted.jdk() != jdk && !accepted.all().isEmpty() && (!isWholeFile() || flags.has("e"))) {
+        if (accept
+                && accepted.jdk() != jdk
+                && !accepted.all().isEmpty()
+                && (!selection.isWholeFile() || flags.has("e"))) {
             throw new InputException(file + " has counts for JDK " + accepted.jdk() + ", and this is JDK " + jdk
                     + ": remove the pattern or -e to accept all counts again");
         }
@@ -250,36 +189,20 @@ final class BenchCounts {
         text.print(finding);
     }
 
-    private List<Counted> methods() {
-        return accepted.all().stream().filter(not(Counted::isScenario)).toList();
-    }
-
-    /** Patterns for the JMH benchmarks named on the command line, or else in the file. */
-    private List<String> patterns() {
-        return isWholeFile()
-                ? methods().stream()
-                        .map(each -> "^" + Pattern.quote(each.benchmark().name()) + "$")
-                        .distinct()
-                        .toList()
-                : flags.patterns().stream()
-                        .filter(not(ScenarioBenchmarks::isScenario))
-                        .toList();
-    }
-
     /** Returns the benchmarks that were measured. */
     private List<Benchmark> measureMethods(
             Build build, BenchmarkJava java, List<String> patterns, CountsCheck check, Path log) {
-        List<Counted> methods = methods();
+        List<Counted> methods = selection.methods();
         text.labels(methods.stream().map(Counted::benchmark).toList());
         if (BenchPatterns.mismatch(patterns, List.of(build)).isPresent()
-                && !removed(List.of()).isEmpty()) {
+                && !selection.removed(List.of()).isEmpty()) {
             return List.of();
         }
         Function<List<String>, JmhRace> start = length -> {
             List<String> words = Stream.of(length, flags.without(NOT_PASSED), List.of("--"), patterns)
                     .flatMap(List::stream)
                     .toList();
-            JmhCommand command = new JmhCommand(java, words, params(hasValuesOfFile() ? methods : List.of()));
+            JmhCommand command = new JmhCommand(java, words, selection.values());
             return JmhRace.start(List.of(Side.of(build)), command, log, new Random());
         };
         boolean withMeans = accept
@@ -294,7 +217,7 @@ final class BenchCounts {
                             .toList());
             for (Benchmark benchmark : race.benchmarks()) {
                 Benchmark any = Counted.withoutMode(benchmark);
-                if (!there.contains(any) && isWanted(any)) {
+                if (!there.contains(any) && selection.isWanted(any)) {
                     there.add(any);
                     add(check.check(
                             any,
@@ -306,66 +229,14 @@ final class BenchCounts {
         return there;
     }
 
-    /** Returns true if the file chooses the values of parameters. A pattern with -p or --accept chooses them anew. */
-    private boolean hasValuesOfFile() {
-        return isWholeFile() || !(accept || flags.has("p"));
-    }
-
-    /** The file's values do not apply to a method whose parameters were added or removed. */
-    boolean isWanted(Benchmark benchmark) {
-        return !hasValuesOfFile()
-                || accepted.of(benchmark).isPresent()
-                || methods().stream()
-                        .map(Counted::benchmark)
-                        .noneMatch(each -> each.name().equals(benchmark.name())
-                                && each.params()
-                                        .keySet()
-                                        .equals(benchmark.params().keySet()));
-    }
-
-    /** Returns the selected methods of the file that are not there. With -p, those may still exist unless they were replaced. */
-    List<Counted> removed(List<Benchmark> there) {
-        if (!isWholeFile() && flags.has("p")) {
-            return methods().stream()
-                    .filter(each -> accept && there.stream().anyMatch(now -> replaces(now, each.benchmark())))
-                    .toList();
-        }
-        Predicate<String> selected = BenchPatterns.any(patterns()).and(not(BenchPatterns.any(flags.values("e"))));
-        return methods().stream()
-                .filter(each -> !there.contains(each.benchmark()))
-                .filter(each -> selected.test(each.benchmark().name()))
-                .toList();
-    }
-
-    /** Returns true if two benchmarks differ only by parameters that were added or removed. */
-    private static boolean replaces(Benchmark now, Benchmark old) {
-        return now.name().equals(old.name())
-                && !now.params().keySet().equals(old.params().keySet())
-                && old.params().entrySet().stream()
-                        .allMatch(each -> now.params()
-                                .getOrDefault(each.getKey(), each.getValue())
-                                .equals(each.getValue()));
-    }
-
     private static List<ProcessTurn> turns(JmhRace race, Benchmark benchmark) {
         return race.round(benchmark, List.of(NOT_OPTIMIZED));
-    }
-
-    /** Each benchmark's parameter values in the file, which can differ from those of the annotations. */
-    private static SortedMap<String, SortedSet<String>> params(List<Counted> methods) {
-        SortedMap<String, SortedSet<String>> values = new TreeMap<>();
-        methods.forEach(each -> each.benchmark()
-                .params()
-                .forEach((name, value) -> values.computeIfAbsent(
-                                each.benchmark().name() + "." + name, any -> new TreeSet<>())
-                        .add(value)));
-        return values;
     }
 
     /** Scenarios named on the command line, or else in the file. */
     private List<MeasuredScenario> scenarios() {
         List<MeasuredScenario> scenarios = new ArrayList<>();
-        if (isWholeFile()) {
+        if (selection.isWholeFile()) {
             for (Counted each : accepted.all()) {
                 if (each.isScenario()) {
                     String name = each.benchmark().name();

@@ -61,7 +61,7 @@ class BenchCountsTest {
                 new CountFinding.Gone(all.get(4).benchmark(), any));
         BenchFlags flags = new BenchFlags();
         flags.add("-t", () -> Optional.of("2"));
-        BenchCounts counts = new BenchCounts(file, false, flags, null, null, null);
+        BenchSelection counts = new BenchSelection(AcceptedCounts.read(file), false, flags);
         assertThat(counts.accepting(findings)).containsExactly(flags.words());
 
         flags.addPattern("A");
@@ -92,11 +92,11 @@ class BenchCountsTest {
                 .toList();
         BenchFlags flags = new BenchFlags();
         flags.addPattern("A");
-        assertThat(new BenchCounts(file, false, flags, null, null, null).accepting(findings))
+        assertThat(new BenchSelection(AcceptedCounts.read(file), false, flags).accepting(findings))
                 .containsExactly(List.of("^A.a$", "-p", "n=1,2"));
 
         flags.add("-p", () -> Optional.of("n=1,2"));
-        BenchCounts accepting = new BenchCounts(file, true, flags, null, null, null);
+        BenchSelection accepting = new BenchSelection(AcceptedCounts.read(file), true, flags);
         assertThat(accepting.removed(now)).isEqualTo(all);
         assertThat(accepting.removed(now.subList(0, 1))).containsExactly(all.getFirst());
         assertThat(accepting.removed(List.of(all.getFirst().benchmark()))).isEmpty();
@@ -144,7 +144,7 @@ class BenchCountsTest {
     }
 
     private static List<Boolean> wanted(Path file, boolean accept, BenchFlags flags) {
-        BenchCounts counts = new BenchCounts(file, accept, flags, null, null, null);
+        BenchSelection counts = new BenchSelection(AcceptedCounts.read(file), accept, flags);
         return Stream.of(Map.of("n", "1"), Map.of("n", "2"), Map.of("n", "1", "m", "1"))
                 .map(params -> counts.isWanted(new Benchmark("A.a", "", new TreeMap<>(params))))
                 .toList();
@@ -156,14 +156,14 @@ class BenchCountsTest {
                 {"jdk": 25, "counts": [{"benchmark": "A.a", "counts": {"bytes": 16}}]}
                 """);
         BenchFlags flags = new BenchFlags();
-        assertThat(new BenchCounts(file, false, flags, null, null, null).removed(List.of()))
+        assertThat(new BenchSelection(AcceptedCounts.read(file), false, flags).removed(List.of()))
                 .hasSize(1);
 
         flags.add("-e", () -> Optional.of("B.b"));
-        assertThat(new BenchCounts(file, false, flags, null, null, null).removed(List.of()))
+        assertThat(new BenchSelection(AcceptedCounts.read(file), false, flags).removed(List.of()))
                 .hasSize(1);
         flags.add("-e", () -> Optional.of("C.c,A.a"));
-        assertThat(new BenchCounts(file, false, flags, null, null, null).removed(List.of()))
+        assertThat(new BenchSelection(AcceptedCounts.read(file), false, flags).removed(List.of()))
                 .isEmpty();
     }
 }
