@@ -50,7 +50,8 @@ final class FakeProcess implements Participant {
 
     static void report(Connection connection) throws IOException {
         connection.send(
-                "done", "false", "1000", "20.5", "21.5", "1.5", "16.0", "false", "0", "1", "0", "events", "3.0");
+                "done", "false", "1000", "20.5", "21.5", "1.5", "16.0", "false", "0", "1", "16.0", "0", "events",
+                "3.0");
     }
 
     @Override
