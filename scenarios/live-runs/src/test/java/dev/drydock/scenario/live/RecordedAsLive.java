@@ -49,6 +49,8 @@ final class RecordedAsLive extends NotedNodes {
     /** When each node was started after its last crash. */
     private final Map<NodeId, Long> restarts = new HashMap<>();
 
+    private final List<NodeId> frozen = new ArrayList<>();
+
     /** The requests and replies of each client process. */
     private final Map<String, List<TraceEvent>> exchanges = new HashMap<>();
 
@@ -208,10 +210,10 @@ final class RecordedAsLive extends NotedNodes {
         return new Attempted(operation, ended, attempts, failures);
     }
 
-    /** A member that is frozen while it restarts does not report its start. */
+    /** Returns true if a member is restarting, and not frozen. */
     private boolean isStarting(long end) {
         return restarts.entrySet().stream()
-                .filter(restart -> membership.includes(restart.getKey()))
+                .filter(restart -> membership.includes(restart.getKey()) && !frozen.contains(restart.getKey()))
                 .anyMatch(restart -> simulated.record().timeline().stream()
                         .noneMatch(event -> event.kind() == TimelineEvent.Kind.STARTED
                                 && event.node().equals(restart.getKey().toString())
@@ -237,6 +239,17 @@ final class RecordedAsLive extends NotedNodes {
     @Override
     public void crash(List<NodeId> nodes, boolean torn) {
         nodes.forEach(restarts::remove);
+        resume(nodes);
+    }
+
+    @Override
+    public void pause(List<NodeId> nodes) {
+        frozen.addAll(nodes);
+    }
+
+    @Override
+    public void resume(List<NodeId> nodes) {
+        frozen.removeAll(nodes);
     }
 
     @Override
