@@ -63,8 +63,7 @@ record ClockChoice(List<List<ProcessTurn>> rounds, int oldSide, int newSide, boo
     }
 
     private boolean hasSeveralThreads() {
-        // JMH's time of an operation is that of one thread, except for a throughput, so the ratio may not show its
-        // workers.
+        // The ratio shows JMH's workers only in a throughput; other modes report the time of one thread.
         return turns().anyMatch(turn -> turn.threads() > 1) || shares().anyMatch(share -> share > SEVERAL_THREADS);
     }
 

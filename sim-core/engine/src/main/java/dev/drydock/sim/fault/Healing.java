@@ -2,9 +2,9 @@ package dev.drydock.sim.fault;
 
 import dev.drydock.engine.Timer;
 import dev.drydock.engine.World;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /**
  * Undoes faults when they are due to end, or all at once. A live fault may start late, and still lasts its whole time, unless
@@ -12,7 +12,7 @@ import java.util.List;
  */
 public final class Healing {
     private final World world;
-    private final List<Open> open = new ArrayList<>();
+    private final NavigableMap<Place, Open> open = new TreeMap<>(Place.ORDER);
     private long plans;
 
     /** A place in the planned order: a time, and among equal times the order of planning. */
@@ -44,7 +44,7 @@ public final class Healing {
 
         void end() {
             timer.cancel();
-            open.remove(this);
+            open.remove(place);
             undo.run();
         }
     }
@@ -56,11 +56,9 @@ public final class Healing {
 
     /** Undoes the faults whose end was planned before this place. */
     void catchUp(Place place) {
-        open.stream()
-                .filter(fault -> Place.ORDER.compare(fault.place, place) < 0)
-                .sorted(Comparator.comparing(fault -> fault.place, Place.ORDER))
-                .toList()
-                .forEach(Open::end);
+        while (open.lowerKey(place) != null) {
+            open.firstEntry().getValue().end();
+        }
     }
 
     /**
@@ -70,7 +68,7 @@ public final class Healing {
      */
     void after(long delayNanos, long planned, Runnable undo) {
         Open fault = new Open(plan(planned), undo);
-        open.add(fault);
+        open.put(fault.place, fault);
         fault.timer.arm(delayNanos);
     }
 
@@ -81,6 +79,9 @@ public final class Healing {
 
     /** Undoes all remaining faults at once, in the order in which they started. */
     public void now() {
-        List.copyOf(open).forEach(Open::end);
+        open.values().stream()
+                .sorted(Comparator.comparingLong(fault -> fault.place.number()))
+                .toList()
+                .forEach(Open::end);
     }
 }
