@@ -18,7 +18,7 @@ import dev.drydock.record.SeriesPoint;
 import dev.drydock.record.TraceEvent;
 import dev.drydock.record.TrialOutcome;
 import dev.drydock.record.Verdict.Status;
-import dev.drydock.record.course.ServiceStats;
+import dev.drydock.record.course.RequestMeasures;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.fault.Fault;
 import dev.drydock.sim.fault.FaultSpec;
@@ -160,7 +160,8 @@ class TrialTest {
         assertThat(outcome.record().series()).hasSize(30);
         assertThat(measures.get(Measures.THROUGHPUT)).isEqualTo(inLoad / 3.0);
         // A group shares this one with services, whose module declares it.
-        assertThat(ServiceStats.measures()).anyMatch(measure -> measure.name().equals(Measures.OVERLOADED));
+        assertThat(RequestMeasures.outcomes())
+                .anyMatch(measure -> measure.name().equals(Measures.OVERLOADED));
         assertThat(measures.keySet())
                 .filteredOn(name -> !name.equals(Measures.OVERLOADED))
                 .allSatisfy(name -> assertThat(Measures.named(name)).isPresent());

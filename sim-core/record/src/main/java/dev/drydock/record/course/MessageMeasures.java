@@ -4,7 +4,7 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
 import dev.drydock.record.Traits;
 
-/** Words the measures that a queue shares with services, which {@link ServiceStats} declares for requests. */
+/** Words the measures that a queue shares with services, which {@link RequestMeasures} declares for requests. */
 public final class MessageMeasures {
     /** See {@link Measure#noun}. */
     public static final String NOUN = "message";

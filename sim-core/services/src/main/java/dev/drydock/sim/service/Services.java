@@ -15,7 +15,7 @@ import dev.drydock.record.course.ConnectionStats;
 import dev.drydock.record.course.ListStats;
 import dev.drydock.record.course.QueueMeasures;
 import dev.drydock.record.course.Recording;
-import dev.drydock.record.course.ServiceStats;
+import dev.drydock.record.course.RequestMeasures;
 import dev.drydock.record.course.Window;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.measure.EndState;
@@ -396,7 +396,7 @@ public final class Services implements Part, EndState, Explaining {
     /** Declares the measures of each service. */
     public static List<Measure> measures() {
         return Stream.of(
-                        ServiceStats.measures(),
+                        RequestMeasures.outcomes(),
                         ServerMeter.measures(),
                         CallStats.measures(),
                         BalancerMeter.measures(),
@@ -404,7 +404,7 @@ public final class Services implements Part, EndState, Explaining {
                         ConnectionStats.measures(),
                         KeyMoves.measures(),
                         QueueMeasures.all(),
-                        ServiceStats.latencyMeasures())
+                        RequestMeasures.latencies())
                 .flatMap(List::stream)
                 .map(Measure::ownable)
                 .toList();
