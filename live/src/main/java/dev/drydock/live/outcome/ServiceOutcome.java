@@ -192,6 +192,7 @@ final class ServiceOutcome {
     /** @param passing the faults and spikes of the whole trial that can explain a backlog */
     void measure(Map<String, Double> measures, List<FaultBand> passing) {
         stats.measure(prefix, measures);
+        stats.measureRecovery(prefix, measures);
         boolean overloaded = stats.backlogGrows(true) && !stats.isExplainedBy(passing);
         measures.replace(prefix + Measures.OVERLOADED, overloaded ? 1.0 : 0.0);
         if (overloaded) {

@@ -79,13 +79,10 @@ final class RequestRecount implements Recount {
             List<Request> requests = spec.fanOut().map(this::wholes).orElse(seen.requests);
             outcomes(requests);
             servers();
-            boolean hasCalls = spec.withdraws() || spec.servers().admission().isPresent();
-            if (hasCalls) {
+            if (spec.withdraws() || spec.servers().admission().isPresent()) {
                 calls();
             }
-            if (hasCalls || spec.calls().toGroup()) {
-                recovered(requests, trial.measures().getOrDefault(prefix + "overloaded", 0.0) == 1, down);
-            }
+            recovered(requests, trial.measures().getOrDefault(prefix + "overloaded", 0.0) == 1, down);
             if (spec.calls().toGroup()) {
                 List<Asked> asked = requests.stream()
                         .map(each -> new Asked(each.start, each.end, each.how == Ended.OK))

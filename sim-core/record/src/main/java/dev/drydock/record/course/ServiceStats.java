@@ -310,7 +310,6 @@ public final class ServiceStats {
             measures.put(
                     prefix + Measures.OUTAGE_REQUESTS, (double) outage.longest().nanos());
         }
-        measureRecovery(prefix, measures);
         measures.put(prefix + Measures.IN_SYSTEM, (areaAtEnd - areaAtWarmup) / (end - warmup));
         if (ok > 0) {
             LatencyFigures.measure(prefix + Measures.SOJOURN, Measures.SERVICE_FIGURES, List.of(sojourns), measures);
@@ -371,8 +370,8 @@ public final class ServiceStats {
                 && Backlog.isGrowth(means.get(last) - means.get(first), (double) begun * (until - from) / end);
     }
 
-    /** Adds whether the service has recovered. */
-    private void measureRecovery(String prefix, Map<String, Double> measures) {
+    /** Adds whether the service has recovered. Not for a queue, whose last messages may be meant to wait. */
+    public void measureRecovery(String prefix, Map<String, Double> measures) {
         tally();
         if (clients > 0 && lostLast > (1 - WELL) * clients * (end - lastPart)) {
             measures.put(prefix + Measures.RECOVERED, 0.0);

@@ -43,6 +43,7 @@ class ServiceStatsTest {
         }
         Map<String, Double> measures = new TreeMap<>();
         stats.measure("", measures);
+        stats.measureRecovery("", measures);
 
         double seconds = (end - warmup) / 1e9;
         Predicate<Request> measured = each -> each.arrived() >= warmup && each.arrived() < end;

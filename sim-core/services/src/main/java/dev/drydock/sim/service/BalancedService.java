@@ -224,6 +224,7 @@ final class BalancedService extends Service implements ServerPool.Users {
     @Override
     void measure(String prefix, Map<String, Double> measures) {
         super.measure(prefix, measures);
+        stats.measureRecovery(prefix, measures);
         if (balancers.callStats() != null) {
             balancers.callStats().measure(prefix, measures);
         }
