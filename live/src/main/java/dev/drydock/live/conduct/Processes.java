@@ -32,36 +32,6 @@ final class Processes {
     private final Consumer<RuntimeException> failures;
     private volatile Runnable roleListener = () -> {};
 
-    /** One process. */
-    private static final class ManagedProcess {
-        private final FleetProcess container;
-        private final Address control;
-        private final double processors;
-
-        private int lives;
-        private long startedAt;
-        private boolean up;
-        /** The life whose start the fleet has confirmed; until then it still describes the end of the life before. */
-        private int launched;
-
-        private boolean ready;
-        private boolean halted;
-        private boolean paused;
-        /** True if it is to be paused as soon as it is ready. */
-        private volatile boolean pauseIsDue;
-
-        private volatile Runnable whenReady = () -> {};
-
-        /** The last role that it reported since its start, with the term; null if none. */
-        private LiveEvent role;
-
-        ManagedProcess(FleetProcess container, Address control, double processors) {
-            this.container = container;
-            this.control = control;
-            this.processors = processors;
-        }
-    }
-
     /**
      * @param failures receives what makes the run worthless, on any thread: an internal error, a process that ended by
      *     itself, a fault that could not be injected
@@ -146,13 +116,7 @@ final class Processes {
         boolean programOnly;
         synchronized (this) {
             programOnly = programs.markUp(name);
-            process.lives++;
-            process.startedAt = System.nanoTime();
-            process.up = true;
-            process.ready = false;
-            process.halted = false;
-            process.paused = false;
-            process.role = null;
+            process.beginLife();
         }
         try {
             if (programOnly) {
@@ -321,15 +285,7 @@ final class Processes {
 
     /** Returns the state of a node. */
     synchronized NodeMeans.State state(String name) {
-        ManagedProcess process = process(name);
-        if (!process.up) {
-            return NodeMeans.State.DOWN;
-        } else if (process.halted) {
-            return NodeMeans.State.HALTED;
-        } else if (!process.ready) {
-            return NodeMeans.State.STARTING;
-        }
-        return process.paused ? NodeMeans.State.PAUSED : NodeMeans.State.RUNNING;
+        return process(name).state();
     }
 
     /** Returns true if a process is starting, and is neither frozen nor due to be. */
