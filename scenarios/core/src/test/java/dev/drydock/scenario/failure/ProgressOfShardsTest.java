@@ -3,6 +3,7 @@ package dev.drydock.scenario.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.record.Checks;
+import dev.drydock.record.Verdict;
 import dev.drydock.record.Verdict.Status;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.run.ScenarioRun;
@@ -45,7 +46,22 @@ class ProgressOfShardsTest {
         }
     }
 
+    @Test
+    void manyLossesBeforeALateFaultAreNotCalledFew() {
+        assertThat(verdict("""
+                duration: 20s
+                machines: { count: 8 }
+                nodes: { group: { protocol: raft, count: 3, shards: 8 } }
+                workload: { arrivals: { poisson: 20/s }, timeout: 200ms, giveUp: 200ms, keys: { uniform: 1000 } }
+                faults: [{ at: 3s, corrupt: [m1, m2] }, { at: 4s, restart: [m1, m2] }, { at: 18s, slowDisk: m8, for: 1s }]
+                """).detail()).contains("too few of them followed the last fault");
+    }
+
     private static Status progress(String text) {
+        return verdict(text).status();
+    }
+
+    private static Verdict verdict(String text) {
         ScenarioText scenario = new ScenarioText("shards.yaml", "scenario: Shards\nmeasure: { trials: 1 }\n" + text);
         return ScenarioRun.of(scenario, List.of(), Protocols.builtIn())
                 .run()
@@ -57,7 +73,6 @@ class ProgressOfShardsTest {
                 .stream()
                 .filter(verdict -> verdict.name().equals(Checks.PROGRESS))
                 .findFirst()
-                .orElseThrow()
-                .status();
+                .orElseThrow();
     }
 }

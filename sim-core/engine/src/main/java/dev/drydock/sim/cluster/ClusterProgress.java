@@ -57,13 +57,19 @@ record ClusterProgress(ClusterSpec spec, Store<?, ?> store, long end) {
                 .findFirst()
                 .map(first -> Verdict.notChecked(
                         ClientProgress.NAME,
-                        "not checked: " + store.name(first) + " did not answer its last operations, "
-                                + (isHindered(store.groups.get(first))
-                                        ? "and faults lasted until the end"
-                                        : store.causes.endsOverloaded(first)
-                                                ? "because it was overloaded"
-                                                : "but they were too few to judge")
+                        "not checked: " + store.name(first) + " did not answer its last operations, " + excuse(first)
                                 + ShardVerdicts.others(silent.size())));
+    }
+
+    private String excuse(int shard) {
+        if (isHindered(store.groups.get(shard))) {
+            return "and faults lasted until the end";
+        } else if (store.causes.endsOverloaded(shard)) {
+            return "because it was overloaded";
+        }
+        return store.lastDisturbance() < 0
+                ? "but they were too few to judge"
+                : "but too few of them followed the last " + disturbance();
     }
 
     /** Returns how a group has failed, in ways that the answers to all clients need not show. A shard that is only behind with its work has not. */
