@@ -8,6 +8,7 @@ import dev.drydock.live.process.Events;
 import dev.drydock.live.process.Watchdog;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,10 +28,42 @@ final class ControlPorts implements AutoCloseable {
     private final Events events = new Events("test", new PrintStream(OutputStream.nullOutputStream()));
     private final Map<String, ControlPort> ports = new TreeMap<>();
     private final Map<String, JsonNode> lastBody = new ConcurrentHashMap<>();
+    private final Map<String, List<Object>> changes = new TreeMap<>();
 
     /** Adds a running process that accepts commands on these paths. */
     void add(String name, List<String> paths) throws Exception {
-        add(new IdleProcess(name), paths);
+        add(
+                new IdleProcess(name) {
+                    @Override
+                    public void pause() {
+                        changed(name + " frozen", true);
+                    }
+
+                    @Override
+                    public void unpause() {
+                        changed(name + " frozen", false);
+                    }
+
+                    @Override
+                    public void limitProcessors(double processors) {
+                        changed(name + " cpu", processors);
+                    }
+                },
+                paths);
+    }
+
+    private synchronized void changed(String aspect, Object value) {
+        List<Object> values = changes.computeIfAbsent(aspect, any -> new ArrayList<>());
+        if (values.isEmpty() || !values.getLast().equals(value)) {
+            values.add(value);
+        }
+    }
+
+    /** Returns the values that each aspect of each process has had, without repetitions, and forgets them. */
+    synchronized Map<String, List<Object>> takeChanges() {
+        Map<String, List<Object>> taken = new TreeMap<>(changes);
+        changes.clear();
+        return taken;
     }
 
     /** Starts this process, which accepts commands on these paths. */
@@ -42,6 +75,7 @@ final class ControlPorts implements AutoCloseable {
         for (String path : paths) {
             port.register(path, body -> {
                 lastBody.put(name + path, body == null ? NullNode.getInstance() : body);
+                changed(name + path, lastBody(name, path));
                 return null;
             });
         }

@@ -7,6 +7,7 @@ import dev.drydock.protocol.NodeId;
 import dev.drydock.sim.fault.Damage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -45,6 +46,11 @@ public final class InjectedFaults implements AutoCloseable {
     /** Returns the recorded actions so far. */
     public List<ControllerAction> actions() {
         return ports.logbook.actions();
+    }
+
+    /** Returns the values that each aspect of each node has had, without repetitions. */
+    public Map<String, List<Object>> changes() {
+        return ports.takeChanges();
     }
 
     private static SortedSet<Integer> number(String name) {

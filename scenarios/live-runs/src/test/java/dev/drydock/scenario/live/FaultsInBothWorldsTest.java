@@ -16,10 +16,13 @@ import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.random.RandomStreams;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the faults of a simulated trial with those of a live run of the same scenario and seed. */
 @Tag("simulation")
@@ -79,6 +82,43 @@ class FaultsInBothWorldsTest {
         Set<What> kinds = EnumSet.of(What.CUT, What.OVER);
 
         assertThat(live(spec, SECOND / 200, kinds)).hasSizeGreaterThan(20).isEqualTo(live(spec, 0, kinds));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "pause: all",
+                "slow: n2",
+                "slowDisk: n2",
+                "isolate: n2",
+                "partition: [[n2]]",
+                "oneWay: { from: n2, to: others }",
+                "network: { loss: 100% }"
+            })
+    void faultsInARowLeaveNoGap(String fault) throws Exception {
+        assertThat(changes("from: 100ms, every: 100ms, until: 400ms, for: 100ms, " + fault))
+                .isNotEmpty()
+                .isEqualTo(changes("at: 100ms, for: 300ms, " + fault));
+    }
+
+    @Test
+    void aNodeThatTheNextFaultSparesIsFreed() throws Exception {
+        Map<String, List<Object>> changes = changes("from: 100ms, every: 20ms, until: 800ms, for: 20ms, pause: any");
+
+        assertThat(changes.values())
+                .hasSize(3)
+                .allSatisfy(frozen -> assertThat(frozen).hasSizeGreaterThan(4).endsWith(false));
+    }
+
+    private static Map<String, List<Object>> changes(String fault) throws Exception {
+        ClusterSpec spec = spec("nodes: { group: { protocol: raft, count: 3 } }", "faults: [{ " + fault + " }]");
+        GroupMembers members = new GroupMembers(spec, Limits.NONE, false, new RandomStream(SEED));
+        try (InjectedFaults faults = new InjectedFaults(members.plan(new RandomStreams(SEED)))) {
+            Simulation clock = new Simulation(SEED);
+            faults.start(new LateWorld(clock, SECOND / 200));
+            clock.runUntil(SECOND);
+            return faults.changes();
+        }
     }
 
     /** Five of seven nodes are members, and three after the operator has changed that: one may lose its journal. */

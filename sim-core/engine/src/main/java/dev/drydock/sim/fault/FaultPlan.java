@@ -53,7 +53,7 @@ public final class FaultPlan {
         this.world = world;
         this.group = group;
         this.faults = new ActiveFaults(group, observer);
-        this.healing = new Healing(world);
+        this.healing = new Healing(world, group);
         if (watcher != null) {
             faults.takeSelected();
         }
@@ -87,7 +87,7 @@ public final class FaultPlan {
         private final int number;
         private final FaultSpec spec;
         private final RandomStream random;
-        private final Timer timer = world.timer(this::begin);
+        private final Timer timer = world.timer(this::beginInOrder);
         /** Planned start of the next fault; a live run may be slightly late. */
         private long due;
 
@@ -122,8 +122,11 @@ public final class FaultPlan {
             }
         }
 
+        private void beginInOrder() {
+            healing.begin(place, this::begin);
+        }
+
         private void begin() {
-            healing.catchUp(place);
             switch (spec) {
                 case FaultSpec.Once once -> {
                     inject(once.fault(), once.lasting(), Long.MAX_VALUE);

@@ -1,5 +1,6 @@
 package dev.drydock.sim.fault;
 
+import dev.drydock.engine.FaultMeans;
 import dev.drydock.engine.Timer;
 import dev.drydock.engine.World;
 import java.util.Comparator;
@@ -12,6 +13,7 @@ import java.util.TreeMap;
  */
 public final class Healing {
     private final World world;
+    private final FaultMeans means;
     private final NavigableMap<Place, Open> open = new TreeMap<>(Place.ORDER);
     private long plans;
 
@@ -22,8 +24,9 @@ public final class Healing {
     }
 
     /** Starts with nothing to undo. */
-    public Healing(World world) {
+    public Healing(World world, FaultMeans means) {
         this.world = world;
+        this.means = means;
     }
 
     private final class Open implements Runnable {
@@ -54,8 +57,13 @@ public final class Healing {
         return new Place(time, plans++);
     }
 
+    /** Begins a fault in place of those whose end was planned before it. */
+    void begin(Place place, Runnable fault) {
+        means.replace(() -> catchUp(place), fault);
+    }
+
     /** Undoes the faults whose end was planned before this place. */
-    void catchUp(Place place) {
+    private void catchUp(Place place) {
         while (open.lowerKey(place) != null) {
             open.firstEntry().getValue().end();
         }

@@ -1,5 +1,6 @@
 package dev.drydock.sim.fault;
 
+import dev.drydock.engine.FaultMeans;
 import dev.drydock.engine.Timer;
 import dev.drydock.engine.World;
 import dev.drydock.record.Disruption;
@@ -21,7 +22,7 @@ import java.util.stream.Collectors;
  * @param <F> the specification of a fault
  * @param <M> the means by which faults are caused
  */
-public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> {
+public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M extends FaultMeans> {
     /** With more victims than this, texts give their number instead of their names. */
     static final int MOST_NAMED = 5;
     /** The number of faults, and of events, that are reported; later ones are not. */
@@ -148,7 +149,7 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> {
         world = in;
         means = by;
         observer = listener;
-        healing = new Healing(world);
+        healing = new Healing(world, means);
         for (int i = 0; i < faults.size(); i++) {
             F fault = faults.get(i);
             RandomStream random = streams.get(i);
@@ -190,8 +191,7 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> {
         }
 
         private void beginInOrder() {
-            healing.catchUp(place);
-            begin();
+            healing.begin(place, this::begin);
         }
 
         private void begin() {
