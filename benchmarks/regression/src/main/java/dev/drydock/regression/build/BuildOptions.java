@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * User options for builds.
@@ -46,13 +47,19 @@ public record BuildOptions(
         }
     }
 
-    /** Warns about folders that the copy of a build lacks. */
+    /** Warns about folders that the copy of a build lacks. Java still finds the absolute ones, in their current state. */
     void warnOfFolders(String name, List<Path> jars) {
-        List<String> folders =
-                jars.stream().flatMap(ClassPath::folders).distinct().toList();
-        if (!folders.isEmpty()) {
-            notes.accept("warning: " + name + " runs without the folders of its Class-Path ("
-                    + String.join(", ", folders) + "). If it needs their files, pack them into a jar.");
-        }
+        jars.stream()
+                .flatMap(ClassPath::folders)
+                .distinct()
+                .collect(Collectors.partitioningBy(ClassPath::isAbsolute))
+                .forEach((absolute, folders) -> {
+                    if (!folders.isEmpty()) {
+                        notes.accept("warning: " + name
+                                + (absolute ? " loads today's files, not those of its build, from" : " runs without")
+                                + " the folders of its Class-Path (" + String.join(", ", folders)
+                                + "). If it needs their files, pack them into a jar.");
+                    }
+                });
     }
 }

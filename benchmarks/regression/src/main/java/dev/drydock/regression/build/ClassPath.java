@@ -81,20 +81,25 @@ final class ClassPath {
         }
     }
 
-    /** Returns the relative folders in a jar's manifest; none if it is unreadable. */
+    /** Returns the folders in a jar's manifest; none if it is unreadable. */
     static Stream<String> folders(Path jar) {
         try {
-            return listed(jar).stream().filter(entry -> entry.matches("(?!/|file:).*[./]"));
+            return listed(jar).stream().filter(entry -> entry.matches(".*[./]"));
         } catch (IOException e) {
             return Stream.empty();
         }
+    }
+
+    /** Returns true if an entry of a manifest leads to the same place wherever its jar is copied. */
+    static boolean isAbsolute(String entry) {
+        return entry.startsWith("/") || entry.startsWith("file:");
     }
 
     /** Returns the absolute entries of a jar's manifest that lead to files of these names; none if it is unreadable. */
     static List<String> originals(Path jar, Set<String> names) {
         try {
             return listed(jar).stream()
-                    .filter(entry -> entry.matches("(/|file:).*[^/]"))
+                    .filter(entry -> isAbsolute(entry) && !entry.endsWith("/"))
                     .filter(entry -> {
                         Path path = beside(jar, entry);
                         return path != null && names.contains(String.valueOf(path.getFileName()));

@@ -305,7 +305,10 @@ class BuildsTest {
 
     @Test
     void theFoldersOfAManifestAreNamedOnEveryPathToABuild() throws Exception {
-        Repository.jar(file("bench.jar"), "Class-Path: conf/ . lib.jar /absolute/\n", "META-INF/MANIFEST.MF");
+        Repository.jar(
+                file("bench.jar"),
+                "Class-Path: conf/ . lib.jar /absolute/ file:/url/ /a.jar\n",
+                "META-INF/MANIFEST.MF");
         repository.commitAll("one");
 
         builds(null, "bench.jar").current();
@@ -314,9 +317,11 @@ class BuildsTest {
         repository.builds().baseline("HEAD");
         repository.builds().baseline("HEAD");
 
-        assertThat(repository.notes())
-                .filteredOn(note -> note.contains("Class-Path (conf/, .)"))
-                .hasSize(5);
+        for (String folders : List.of("(conf/, .)", "(/absolute/, file:/url/)")) {
+            assertThat(repository.notes())
+                    .filteredOn(note -> note.contains("Class-Path " + folders))
+                    .hasSize(5);
+        }
     }
 
     @Test
