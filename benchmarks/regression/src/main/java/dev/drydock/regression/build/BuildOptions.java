@@ -38,7 +38,7 @@ public record BuildOptions(
     /** Warns only if the newer file is one that matters. */
     void warnIfOutdated(Path jar, Predicate<String> matters) throws IOException {
         try {
-            Checkout.sourceNewerThan(folder.resolve(jar).normalize())
+            Checkout.inputNewerThan(folder.resolve(jar).normalize())
                     .filter(matters)
                     .ifPresent(source -> notes.accept("warning: " + jar + " is older than " + source
                             + " and was not rebuilt. If it should be, give --build a command that creates it."));

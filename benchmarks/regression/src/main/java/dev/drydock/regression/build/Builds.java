@@ -226,10 +226,7 @@ public final class Builds {
         }
         Built given = ofFile(jar.toString(), "--jar");
         Optional<String> source = Checkout.sourceNewerThan(file);
-        if (source.isEmpty()) {
-            return given;
-        }
-        if (isProduct(jar)) {
+        if (source.isPresent() && isProduct(jar)) {
             options.notes().accept(jar + " is older than " + source.get() + ", so the project is built first.");
             Optional<Built> built = rebuilt();
             if (built.isPresent()) {

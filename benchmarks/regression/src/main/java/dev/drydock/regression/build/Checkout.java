@@ -4,6 +4,7 @@ import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.regression.history.ResultFile;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -96,6 +98,18 @@ record Checkout(Path top, Git git) {
         return !untracked(top).allMatch(this::isOutput);
     }
 
+    /**
+     * Lists the new files that neither rename a build nor outdate a jar, although a build may read them. Leaves out jars, such as the
+     * baseline, and what may be this command's redirected output: files that are empty, or were written since it started.
+     */
+    Stream<String> possibleInputs() {
+        FileTime started =
+                FileTime.fromMillis(ManagementFactory.getRuntimeMXBean().getStartTime());
+        return untracked(top)
+                .filter(name -> !isSource(name) && !isOutput(name) && !name.endsWith(".jar"))
+                .filter(name -> top.resolve(name).toFile().length() > 0 && !isNewer(top.resolve(name), started));
+    }
+
     /** Returns true for what comparisons leave in a checkout: results, their page, counts and logs. */
     private boolean isOutput(String name) {
         return !isSource(name)
@@ -137,17 +151,27 @@ record Checkout(Path top, Git git) {
      * tracked file that a build may read. Other new files do not count, because a redirected output would outdate every jar.
      */
     static Optional<String> sourceNewerThan(Path file) throws IOException {
-        Path jar = Files.isDirectory(file) ? ClassPath.newest(ClassPath.of(file, file.toString())) : file;
-        FileTime written = Files.getLastModifiedTime(jar);
-        return around(jar.getParent()).flatMap(checkout -> checkout.sourceNewerThan(written));
+        return newerThan(file, Checkout::sources);
     }
 
-    private Optional<String> sourceNewerThan(FileTime written) {
+    /** Like {@link #sourceNewerThan}, but also finds {@link #possibleInputs}, which are worth a warning but not a build. */
+    static Optional<String> inputNewerThan(Path file) throws IOException {
+        return newerThan(file, checkout -> Stream.concat(checkout.sources(), checkout.possibleInputs()));
+    }
+
+    private Stream<String> sources() {
         return Stream.concat(
-                        entries(git.need("ls-files", "-z", "--recurse-submodules")),
-                        untracked(top).filter(Checkout::isSource))
-                .filter(name -> isNewer(top.resolve(name), written) && !isOutput(name))
-                .min(Comparator.comparing(name -> !isSource(name)));
+                entries(git.need("ls-files", "-z", "--recurse-submodules")),
+                untracked(top).filter(Checkout::isSource));
+    }
+
+    private static Optional<String> newerThan(Path file, Function<Checkout, Stream<String>> files) throws IOException {
+        Path jar = Files.isDirectory(file) ? ClassPath.newest(ClassPath.of(file, file.toString())) : file;
+        FileTime written = Files.getLastModifiedTime(jar);
+        return around(jar.getParent())
+                .flatMap(checkout -> files.apply(checkout)
+                        .filter(name -> isNewer(checkout.top.resolve(name), written) && !checkout.isOutput(name))
+                        .min(Comparator.comparing(name -> !isSource(name))));
     }
 
     private static boolean isNewer(Path source, FileTime than) {

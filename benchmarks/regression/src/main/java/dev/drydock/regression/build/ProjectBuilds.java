@@ -2,6 +2,7 @@ package dev.drydock.regression.build;
 
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.regression.build.BuildCache.Kept;
 import dev.drydock.regression.build.Locks.Held;
@@ -19,6 +20,8 @@ import java.util.Optional;
 
 /** Builds a project in its current state or at one of its commits. */
 final class ProjectBuilds {
+    private static final int EXAMPLES = 5;
+
     private final BuildOptions options;
     private final BuildHost machine;
     private final BuildProject project;
@@ -54,6 +57,8 @@ final class ProjectBuilds {
                 return new Built(checkout.get().shortName(head.get()), known.get());
             }
         }
+        List<String> untracked =
+                head.isPresent() && !changed ? checkout.get().possibleInputs().toList() : List.of();
         String waiting = "Waiting for another Drydock, which builds " + folder + " ...";
         Held lock = locks.take("current " + folder, () -> options.notes().accept(waiting));
         try {
@@ -62,6 +67,12 @@ final class ProjectBuilds {
                 return new Built(BuildNames.ofFile(shown(folder), copy.checksum()), copy);
             }
             String name = checkout.get().shortName(head.get());
+            if (!untracked.isEmpty()) {
+                options.notes()
+                        .accept("warning: the build is named " + name + ", although there are untracked files ("
+                                + ListText.first(untracked, EXAMPLES, ", ")
+                                + "). Add them to git if the build reads them, or else to .gitignore.");
+            }
             return new Built(changed ? BuildNames.changed(name, copy.checksum()) : name, copy);
         } finally {
             lock.close();

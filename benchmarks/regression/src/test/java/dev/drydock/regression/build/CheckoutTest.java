@@ -220,6 +220,40 @@ class CheckoutTest {
         assertThat(repository.builds().current().name()).isEqualTo(baseline.name());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"src/table.csv", "resources/table.csv", "table.csv"})
+    void aNewFileChangesTheBuildOrIsNamed(String name) throws Exception {
+        repository.commit("one");
+        repository.builds().current();
+        for (String old : List.of("bench.jar", ".gitignore", "target/benchmarks.jar")) {
+            Files.setLastModifiedTime(repository.folder().resolve(old), FileTime.fromMillis(0));
+        }
+        Builds named = new Builds(repository.options(null), repository.machine());
+        // The shell has just created one output, and this command has written to another.
+        writtenEarlier("out.txt", "");
+        Files.writeString(repository.folder().resolve("err.txt"), "Building ...");
+        writtenEarlier("old.jar", "the baseline");
+        writtenEarlier("bench.log", "Building ...");
+        named.current();
+        assertThat(repository.notes()).noneMatch(note -> note.startsWith("warning"));
+
+        writtenEarlier(name, "1,2");
+        named.current();
+        assertThat(repository.notes().getLast()).startsWith("warning: target/benchmarks.jar is older than " + name);
+
+        repository.notes().clear();
+        boolean renamed = repository.builds().current().name().endsWith("+changes");
+        assertThat(repository.notes())
+                .filteredOn(note -> note.contains("untracked files (" + name + ")"))
+                .hasSize(renamed ? 0 : 1);
+    }
+
+    private void writtenEarlier(String name, String text) throws IOException {
+        Path file = repository.folder().resolve(name);
+        Files.createDirectories(file.getParent());
+        Files.setLastModifiedTime(Files.writeString(file, text), FileTime.fromMillis(1_000_000_000_000L));
+    }
+
     @Test
     void aFolderWithoutGit() throws Exception {
         Path project = place.resolve("plain");
