@@ -82,6 +82,7 @@ final class CountMeasurement implements Measurement {
     public Optional<Compared> outcome(ComparisonOrigin origin) {
         SortedMap<String, Count> changed = counts.changed();
         List<String> remarks = new ArrayList<>(counts.remarks());
+        remarks.addAll(counts.neverExact());
         // They are saved, so that the next comparison checks them.
         SortedMap<String, Count> all = counts.added();
         all.keySet().forEach(name -> remarks.add(name + ": not checked, because it was not saved"));

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /**
  * Counts of one benchmark that need no statistics: simulated events, the benchmark's own counters, and {@link ComparedBytes}.
  *
- * <p>All but the bytes must be the same in every turn of a build. Those that are not are ignored, unless they have left an exact
+ * <p>All but the bytes must be the same in every turn of a build. Those that are not are only named, unless they have left an exact
  * value of the old build.
  */
 public final class ExactCounts {
@@ -126,6 +126,17 @@ public final class ExactCounts {
     List<String> remarks() {
         return exact(0).filter(name -> !all().containsKey(name) && !changed().containsKey(name))
                 .map(name -> name + ": not checked, because the new build has no exact count")
+                .toList();
+    }
+
+    /** Names the counts besides the bytes that vary in the first build that has them, and so were never exact. */
+    List<String> neverExact() {
+        SortedMap<String, ValueRange> first = new TreeMap<>(sides.get(1));
+        first.putAll(sides.get(0));
+        return first.keySet().stream()
+                .filter(name -> !first.get(name).isExact())
+                .map(name -> name + ": not checked, because it varies in the "
+                        + (sides.get(0).containsKey(name) ? "old" : "new") + " build")
                 .toList();
     }
 

@@ -275,6 +275,7 @@ final class PairMeasurement implements Measurement {
 
     private List<String> remarks(boolean unconfirmed) {
         List<String> remarks = new ArrayList<>(counts.remarks());
+        remarks.addAll(counts.neverExact());
         if (times.counted() > 0 && !counts.all().containsKey(AllocatedBytes.NAME)) {
             remarks.add("bytes: not checked, because they could not be counted in both builds");
         }

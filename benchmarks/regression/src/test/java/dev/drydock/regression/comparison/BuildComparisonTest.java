@@ -165,10 +165,14 @@ class BuildComparisonTest {
     }
 
     @Test
-    void aCountThatWasNeverExactIsNotMissed() {
-        race.with("a", pair(1, 8, 8, 5, 5), pair(1, 8, 8, 50, 50));
+    void aCountThatWasNeverExactIsNamedButNotMissed() {
+        race.with("a", pair(1, 8, 8, 5, 5), pair(1, 8, 8, 50, 50))
+                .with("b", pair(1, 8, 8, 5, 500), pair(1, 8, 8, 50, 500));
 
-        assertThat(only().lacksCounts()).isFalse();
+        assertThat(run()).map(Compared.class::cast).allSatisfy(each -> {
+            assertThat(each.lacksCounts()).isFalse();
+            assertThat(each.reasons()).containsExactly("events: not checked, because it varies in the old build");
+        });
     }
 
     @Test
@@ -758,6 +762,14 @@ class BuildComparisonTest {
 
         race.with("a", () -> List.of(new ProcessTurn(0, false, 50, 1, 1, 100, Map.of("events", 7.0, "misses", 99.0))));
         assertThat(sinceSaved(List.of(first.result())).getFirst().changed()).containsOnlyKeys("misses");
+
+        race.with(
+                "a",
+                () -> List.of(
+                        new ProcessTurn(0, false, 50, 1, 1, 100, Map.of("events", 7.0, "misses", 1.0)),
+                        new ProcessTurn(0, false, 50, 1, 1, 100, Map.of("events", 7.0, "misses", 2.0))));
+        assertThat(sinceSaved(List.of(saved("a", 100, 7))).getFirst().reasons())
+                .containsExactly("misses: not checked, because it varies in the new build");
     }
 
     @Test
