@@ -69,7 +69,7 @@ public final class Series {
             List<ProcessTurn> turns =
                     round.stream().flatMap(turn -> part(turn, name).stream()).toList();
             if (TurnRatios.median(turns, 0, 1, Clock.WALL).isPresent()) {
-                Pairs pairs = parts.computeIfAbsent(name, any -> Pairs.ofPart(ruleFor(turns.getLast())));
+                Pairs pairs = parts.computeIfAbsent(name, any -> Pairs.ofPart(ruleFor(name)));
                 changes.put(name, pairs.add(turns).time());
             } else {
                 changes.putIfAbsent(
@@ -89,10 +89,18 @@ public final class Series {
         return new Answer(whole, new TreeMap<>(changes));
     }
 
-    private DecisionRule ruleFor(ProcessTurn part) {
-        return part.operations() > 0
-                ? rule
-                : new DecisionRule(Math.max(rule.margin(), TAIL_MARGIN), rule.fewest(), rule.most());
+    private DecisionRule ruleFor(String part) {
+        return new DecisionRule(marginOf(part, rule.margin()), rule.fewest(), rule.most());
+    }
+
+    /**
+     * Returns the margin of a quantity, in a comparison and in a history.
+     *
+     * @param quantity its name, such as {@code read}, {@code read p99} or {@code time of p99}
+     * @param margin that of the score
+     */
+    public static double marginOf(String quantity, double margin) {
+        return quantity.matches("(.* )?p99") ? Math.max(margin, TAIL_MARGIN) : margin;
     }
 
     /** Returns a part as a turn of its own, which has only wall time. */

@@ -3,6 +3,7 @@ package dev.drydock.regression.history;
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark.Change;
+import dev.drydock.regression.decision.Series;
 import dev.drydock.regression.history.Curve.Point;
 import dev.drydock.stats.Samples;
 import dev.drydock.stats.Steps;
@@ -175,7 +176,8 @@ final class TimeLevels implements Levels {
     }
 
     @Override
-    public List<Curve> curves(String quantity, double margin) {
+    public List<Curve> curves(String quantity, double scoreMargin) {
+        double margin = Series.marginOf(quantity, scoreMargin);
         times.forEach((builds, result) -> result.ifPresentOrElse(
                 timed -> place(builds.getFirst(), builds.getLast(), timed, margin),
                 () -> link(builds.getFirst(), builds.getLast())));

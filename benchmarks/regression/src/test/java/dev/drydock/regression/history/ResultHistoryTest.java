@@ -600,6 +600,27 @@ class ResultHistoryTest {
     }
 
     @Test
+    void aTailHasTheMarginOfAComparison() throws Exception {
+        for (String part : List.of("read", "p99", "read p99")) {
+            for (double size : new double[] {0.06, 0.15}) {
+                lines.clear();
+                double margin = part.equals("read") ? MARGIN : 0.1;
+                for (int i = 0; i < 20; i++) {
+                    double change = i < 10 ? 0 : size;
+                    BuildVerdict verdict = change > margin ? BuildVerdict.SLOWER : BuildVerdict.NO_DIFFERENCE;
+                    Change time = new Change(verdict, "wall", change, change, change, 0.99, margin, List.of(), 0);
+                    add("v1", "c" + i, Optional.of(time), Map.of(), Map.of(part, time));
+                }
+
+                assertThat(history().curves())
+                        .as("%s, slower by %s", part, size)
+                        .map(curve -> curve.steps().size())
+                        .containsExactly(1, size > margin ? 1 : 0);
+            }
+        }
+    }
+
+    @Test
     void choosesBenchmarksAndCountsResults() throws Exception {
         time("v1", "c1", 0);
         Path file = write();
@@ -630,6 +651,15 @@ class ResultHistoryTest {
     }
 
     private void add(String oldBuild, String newBuild, Optional<Change> time, Map<String, Count> counts) {
+        add(oldBuild, newBuild, time, counts, Map.of());
+    }
+
+    private void add(
+            String oldBuild,
+            String newBuild,
+            Optional<Change> time,
+            Map<String, Count> counts,
+            Map<String, Change> parts) {
         lines.add(ResultJson.write(new ComparedBenchmark(
                 new Benchmark("MapStep.steps", "avgt", new TreeMap<>()),
                 time.map(Change::verdict).orElse(BuildVerdict.NO_DIFFERENCE),
@@ -642,7 +672,7 @@ class ResultHistoryTest {
                 "2026-05-03T10:00:00Z",
                 "",
                 Optional.empty(),
-                new TreeMap<>(),
+                new TreeMap<>(parts),
                 "",
                 0)));
     }
