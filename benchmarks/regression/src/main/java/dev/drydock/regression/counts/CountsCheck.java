@@ -68,7 +68,9 @@ public final class CountsCheck {
             IntFunction<Counts> measure = number ->
                     count.apply(shortFork.run(benchmark), number < PROCESSES ? longFork.run(benchmark) : longTurns);
             if (before.isPresent()) {
-                return compared(measure, benchmark, completed(before.get(), now), now);
+                Counts usable =
+                        withJmh.map(old -> OldCounts.comparable(old, turns)).orElseGet(before::get);
+                return compared(measure, benchmark, completed(usable, now), now);
             }
             return new New(benchmark, accepting ? confirmed(now, 1, measure, AllocatedBytes.margin(benchmark)) : now);
         } catch (BrokenBenchmark e) {

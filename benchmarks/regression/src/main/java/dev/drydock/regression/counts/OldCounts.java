@@ -26,9 +26,14 @@ final class OldCounts {
     private static OptionalDouble mean(Counts old, Counts now, List<ProcessTurn> turns) {
         double saved = old.meanBytes().orElse(0);
         double mean = now.meanBytes().orElse(0);
+        return (OldBytes.nearest(saved, mean, true, turns) == mean ? old : now).meanBytes();
+    }
+
+    /** Returns the counts of the file, without a mean that cannot be compared with today's. */
+    static Counts comparable(Counts old, List<ProcessTurn> turns) {
         // Old means were per warm-up batch. One far below the exact bytes shows that this batch was smaller.
-        boolean ofWarmupBatch =
-                saved + Counts.MIN_BYTES < (1 - Counts.MIN_SHARE) * OldBytes.nearest(old.steady(), 0, false, turns);
-        return (ofWarmupBatch || OldBytes.nearest(saved, mean, true, turns) == mean ? old : now).meanBytes();
+        boolean ofWarmupBatch = old.meanBytes().orElse(0) + Counts.MIN_BYTES
+                < (1 - Counts.MIN_SHARE) * OldBytes.nearest(old.steady(), 0, false, turns);
+        return ofWarmupBatch ? new Counts(old.exact(), old.varying(), OptionalDouble.empty(), true) : old;
     }
 }

@@ -134,6 +134,16 @@ final class BenchCountsText {
                 && !counts.varying().contains(AllocatedBytes.NAME);
     }
 
+    /** Returns true if the accepted counts are those of an earlier release, and have no mean that could be compared. */
+    private static boolean lacksMean(CountFinding finding) {
+        Stream<Counts> before = switch (finding) {
+            case Same same -> Stream.of(same.before());
+            case Changed changed -> Stream.of(changed.before());
+            default -> Stream.empty();
+        };
+        return before.anyMatch(counts -> counts.withJmh() && counts.meanBytes().isEmpty());
+    }
+
     /**
      * Prints the number of benchmarks that differ, and returns the exit status.
      *
@@ -179,6 +189,14 @@ final class BenchCountsText {
             out.println(
                     "Bytes are not checked if other threads work for a fixture or a group, or end on a Java before 21: "
                             + ListText.first(uncounted, EXAMPLES, ", "));
+        }
+        List<String> withoutMean = findings.stream()
+                .filter(BenchCountsText::lacksMean)
+                .map(finding -> labels.of(finding.benchmark()))
+                .toList();
+        if (!withoutMean.isEmpty()) {
+            out.println("Occasional allocations are not checked until --accept writes a comparable " + Counts.MEAN_BYTES
+                    + ": " + ListText.first(withoutMean, EXAMPLES, ", "));
         }
         if (otherJdk) {
             out.println("Allocated bytes were not checked, because the file has those of JDK " + jdk

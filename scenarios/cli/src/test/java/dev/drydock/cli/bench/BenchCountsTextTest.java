@@ -4,17 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.cli.terminal.Exit;
 import dev.drydock.regression.Benchmark;
+import dev.drydock.regression.ProcessTurn;
+import dev.drydock.regression.counts.AcceptedCounts;
 import dev.drydock.regression.counts.CountFinding;
+import dev.drydock.regression.counts.Counted;
 import dev.drydock.regression.counts.Counts;
+import dev.drydock.regression.counts.CountsCheck;
 import dev.drydock.regression.turns.BenchmarkJava;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BenchCountsTextTest {
     private static final Benchmark STEP = new Benchmark("A.step", "", new TreeMap<>());
@@ -61,6 +69,29 @@ class BenchCountsTextTest {
                         .as("%s", finding)
                         .hasSize(counts.equals(exact) ? 0 : 1);
             }
+        }
+    }
+
+    /** Earlier releases saved no mean, or that of a warm-up batch, which may be smaller than a measured one. */
+    @ParameterizedTest
+    @CsvSource({"1000, true, false", "100, true, true", ", true, true", ", false, false"})
+    void anOldMeanIsEitherCheckedOrNamed(Double mean, boolean old, boolean named) {
+        Counts saved = new Counts(
+                new TreeMap<>(Map.of("bytes", 1000.0)),
+                new TreeSet<>(),
+                mean == null ? OptionalDouble.empty() : OptionalDouble.of(mean),
+                old);
+        CountsCheck check = new CountsCheck(new AcceptedCounts(25, List.of(new Counted(STEP, saved))), 25, false);
+        for (int bytes : new int[] {1000, 2000}) {
+            out.getBuffer().setLength(0);
+            CountFinding finding = check.check(
+                    STEP,
+                    any -> List.of(new ProcessTurn(0, false, 4000, 1, 1, bytes, Map.of())),
+                    any -> Collections.nCopies(5, new ProcessTurn(0, true, 4000, 1, 1, bytes, Map.of())));
+
+            assertThat(summary(25, finding)).isEqualTo(bytes == 1000 ? Exit.OK : Exit.FAILED);
+            assertThat(out.toString().lines().filter(line -> line.matches(".*not checked.*meanBytes.*A.step")))
+                    .hasSize(named ? 1 : 0);
         }
     }
 
