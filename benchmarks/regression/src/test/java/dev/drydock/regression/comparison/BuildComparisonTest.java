@@ -31,6 +31,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.DoubleSupplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -591,6 +592,33 @@ class BuildComparisonTest {
                     .as("with a change of %s", changed)
                     .containsExactlyInAnyOrderElementsOf(
                             old.stream().filter(name -> !name.equals(changed)).toList());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aBenchmarkThatAShardDidNotSaveIsNamedAsNotChecked(boolean ownFiles) {
+        List<String> suite = List.of("a", "b", "c", "d", "e");
+        suite.forEach(name -> race.with(name, SAME));
+        for (String missing : suite) {
+            for (int number = 1; number <= 3; number++) {
+                Shard runner = new Shard(number, 3);
+                List<String> own = runner.of(suite);
+                List<ComparedBenchmark> file = (ownFiles ? own : suite)
+                        .stream()
+                                .filter(name -> !name.equals(missing))
+                                .map(name -> saved(name, 100, 7))
+                                .toList();
+                BuildComparison part =
+                        new BuildComparison(race, runner, file, new ComparisonOrigin("old", "new", "", ""));
+
+                assertThat(Stream.concat(part.benchmarks().stream(), part.unmatched().stream()))
+                        .map(Benchmark::name)
+                        .containsAll(own);
+                assertThat(part.benchmarks()).map(Benchmark::name).doesNotContain(missing);
+                assertThat(part.notes().contains("no saved counts: " + missing)).isEqualTo(own.contains(missing));
+                assertThat(part.isLeftToOtherShards()).isFalse();
+            }
         }
     }
 
