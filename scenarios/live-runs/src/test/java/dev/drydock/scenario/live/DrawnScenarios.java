@@ -29,6 +29,13 @@ final class DrawnScenarios {
         return new DrawnScenarios(seed).busyGroup(new DrawnScenarios(-seed));
     }
 
+    /** Returns the keys of one or two services whose trials never run in real time, so that callers can wait for ever. */
+    static String ofServices(long seed) {
+        DrawnScenarios drawn = new DrawnScenarios(seed);
+        String text = "measure: { warmup: 1s }\n" + drawn.parts(drawn.random.nextInt(3));
+        return drawn.random.nextInt(4) == 0 ? text.replaceAll(", caller: .* }", " }") : text;
+    }
+
     /** @param extra draws places, changes of members, and further stops of the same nodes */
     private String busyGroup(DrawnScenarios extra) {
         String protocol = one("raft", "raft", "multi-paxos", "epaxos", "fast-paxos");
@@ -200,7 +207,7 @@ final class DrawnScenarios {
         return one(
                         "calls: [{ service: db }]",
                         "calls: [{ service: db, fanOut: 2, need: 1 }]",
-                        "calls: [{ service: db, need: 0 }]",
+                        "calls: [{ service: db, fanOut: 2 }]",
                         "calls: [{ service: db }, { service: db }], callOrder: in-turn")
                 + one("", "", ", holdsCore: true");
     }

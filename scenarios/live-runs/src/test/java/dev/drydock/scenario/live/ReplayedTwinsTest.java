@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Given the events of a simulated trial, the judge of live trials comes to the same measures and checks. No clock is involved,
  * so they must be equal. The properties {@code first} and {@code count} choose the scenarios. About one in 1,000 differs
- * because of this replay, which knows no lost attempts, and cannot order the events of one instant.
+ * because of this replay, which knows no lost attempts, and cannot order the events of one instant; or because a backlog grew by
+ * chance, which only a simulation can tell.
  */
 @Tag("simulation")
 class ReplayedTwinsTest {
@@ -39,6 +40,10 @@ class ReplayedTwinsTest {
     /** From outside, nothing shows whether operations wait for one of these faults or in a queue. */
     private static final Pattern UNSEEN = Pattern.compile("slowDisk:|clock:|, network:");
 
+    /** These need no counters of servers or balancers. */
+    private static final Pattern OF_REQUESTS = Pattern.compile(
+            "(db[.])?(arrivals|goodput|errors|unfinished|lost|inSystem|overloaded|recovered|sojourn[.].*)");
+
     static LongStream seeds() {
         long first = Long.getLong("first", 1);
         return LongStream.range(first, first + Long.getLong("count", 300));
@@ -48,6 +53,40 @@ class ReplayedTwinsTest {
     @MethodSource("seeds")
     void theSameEventsGetTheSameJudgement(long seed) {
         assertSameJudgement(DrawnScenarios.ofGroup(seed), seed);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void theSameRequestsGetTheSameJudgement(long seed) {
+        String text = DrawnScenarios.ofServices(seed);
+        ServedAsLive twins = new ServedAsLive(LiveTrialPlans.lasting(seed % 2 == 0 ? "4500ms" : "12s", text), seed);
+
+        Map<String, Object> live =
+                ofRequests(LiveOutcome.of(twins.data()).trial().record());
+        Map<String, Object> simulated = ofRequests(twins.simulated);
+
+        // A simulation also calculates an overload, and sees the requests that servers hold.
+        for (String prefix : List.of("", "db.")) {
+            if (Double.valueOf(1).equals(simulated.get(prefix + Measures.OVERLOADED))) {
+                Stream.of(Measures.OVERLOADED, Measures.RECOVERED)
+                        .forEach(name -> live.replace(prefix + name, simulated.get(prefix + name)));
+            }
+        }
+        assertThat(live)
+                .as(text)
+                .containsKeys(Checks.COMPLETE, Measures.GOODPUT)
+                .usingRecursiveComparison()
+                .withEqualsForType(ReplayedTwinsTest::isClose, Double.class)
+                .isEqualTo(simulated);
+    }
+
+    private static Map<String, Object> ofRequests(TrialRecord trial) {
+        Map<String, Object> all = new TreeMap<>(trial.measures());
+        all.keySet().removeIf(OF_REQUESTS.asMatchPredicate().negate());
+        trial.verdicts().stream()
+                .filter(verdict -> verdict.name().equals(Checks.COMPLETE))
+                .forEach(verdict -> all.put(verdict.name(), verdict));
+        return all;
     }
 
     /** Half of the attempts time out at frozen nodes, while the first still waits at the leader. */
