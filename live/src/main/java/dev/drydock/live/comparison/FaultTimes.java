@@ -81,11 +81,20 @@ final class FaultTimes {
         return band.kind().split(" ", 2)[0];
     }
 
+    /** A fault that finds its node still starting has no band, so later ones would be compared with the wrong fault. */
+    private static boolean matches(FaultBand own, int number, List<FaultBand> twin) {
+        return number >= twin.size()
+                || (what(own).equals(what(twin.get(number)))
+                        && (number + 1 == twin.size()
+                                || own.fromNanos() < twin.get(number + 1).fromNanos()));
+    }
+
     private static List<AfterFault> of(TrialRecord trial, TrialRecord twin, long endNanos) {
         List<FaultBand> first = beginnings(bands(trial), bands(twin));
+        List<FaultBand> planned = beginnings(bands(twin), bands(twin));
         List<Gap> gaps = gaps(trial, endNanos);
         List<AfterFault> faults = new ArrayList<>();
-        for (int i = 0; i < first.size(); i++) {
+        for (int i = 0; i < first.size() && matches(first.get(i), i, planned); i++) {
             long from = first.get(i).fromNanos();
             long until = i + 1 < first.size() ? first.get(i + 1).fromNanos() : Long.MAX_VALUE;
             List<Gap> own = gaps.stream()
