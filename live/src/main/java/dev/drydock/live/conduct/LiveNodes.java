@@ -96,11 +96,6 @@ final class LiveNodes implements NodeMeans {
     }
 
     @Override
-    public void replace(Runnable ending, Runnable beginning) {
-        processes.replace(ending, beginning);
-    }
-
-    @Override
     public void crash(List<NodeId> nodes, boolean torn) {
         readCounters.run();
         processes.inParallel(names(nodes), node -> {
@@ -172,7 +167,6 @@ final class LiveNodes implements NodeMeans {
 
     /** The end of a full disk restarts the nodes that it has halted, so their reports must not still be on the way. */
     private void awaitHalt(String node) {
-        processes.relief().release(node);
         JsonNode disk = commands.send(node, "/control/ran-out", null);
         if (disk == null || !disk.path("ranOut").asBoolean()) {
             return;

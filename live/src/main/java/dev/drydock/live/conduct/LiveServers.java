@@ -69,11 +69,6 @@ final class LiveServers implements ServerMeans {
     }
 
     @Override
-    public void replace(Runnable ending, Runnable beginning) {
-        processes.replace(ending, beginning);
-    }
-
-    @Override
     public void change(SortedMap<Integer, Condition> changed) {
         readCounters.run();
         Map<Integer, Condition> previous = Map.copyOf(conditions);

@@ -116,12 +116,8 @@ final class ProcessCommands {
     void setAnew(String name, String path, Supplier<?> body) {
         withSettings(name, own -> {
             own.byPath.put(path, body);
-            processes.relief().change(name, path, () -> sendSetting(name, path));
+            inject(name, path, body.get());
         });
-    }
-
-    private void sendSetting(String name, String path) {
-        withSettings(name, own -> inject(name, path, own.byPath.get(path).get()));
     }
 
     /** Sends a process that has started or resumed the faults that it missed and all its settings, and then lets it act. */

@@ -20,12 +20,10 @@ import java.util.function.Consumer;
 /** The processes of a run and their states: running, starting or paused, and which node leads. */
 final class Processes {
     private static final long LOOK_NANOS = 2_000_000_000L;
-    private static final String THAW = "thaw";
 
     private final Map<String, ManagedProcess> processes = new TreeMap<>();
     private final List<LiveRecord.Sampled> starts = new ArrayList<>();
     private final Set<String> slowed = ConcurrentHashMap.newKeySet();
-    private final Relief relief = new Relief();
     private final ProcessOutput output;
     private final RunLog runLog;
     private final ProcessCommands commands;
@@ -56,17 +54,6 @@ final class Processes {
     /** Returns the means to send commands, faults and settings. */
     ProcessCommands commands() {
         return commands;
-    }
-
-    Relief relief() {
-        return relief;
-    }
-
-    /** See {@link dev.drydock.engine.FaultMeans#replace}. */
-    void replace(Runnable ending, Runnable beginning) {
-        relief.holdDuring(ending);
-        beginning.run();
-        inParallel(relief.waiting(), relief::release);
     }
 
     /** Returns the programs of real systems, whose crashes spare their containers. */
@@ -228,7 +215,6 @@ final class Processes {
     /** Pauses a process once its ports are open, so that connections to it wait and are not refused. */
     void pauseWhenReady(String name) {
         commands.between(name, () -> {
-            stayFrozen(name);
             process(name).pauseIsDue = true;
             if (isRunning(name)) {
                 commands.catchUp(name);
@@ -239,18 +225,9 @@ final class Processes {
 
     void pause(String name) {
         commands.between(name, () -> {
-            stayFrozen(name);
             commands.send(name, ControlPort.HOLD, Map.of());
             freeze(name);
         });
-    }
-
-    /** Lets a pause follow one that has just ended. They are recorded as two, as simulated ones are. */
-    private synchronized void stayFrozen(String name) {
-        if (relief.drop(name, THAW) && process(name).paused) {
-            runLog.log(What.RESUMED, name, "");
-            runLog.log(What.PAUSED, name, "");
-        }
     }
 
     private void freeze(String name) {
@@ -267,12 +244,8 @@ final class Processes {
     }
 
     void unpause(String name) {
-        commands.between(name, () -> process(name).pauseIsDue = false);
-        relief.change(name, THAW, () -> thaw(name));
-    }
-
-    private void thaw(String name) {
         ManagedProcess process = process(name);
+        commands.between(name, () -> process.pauseIsDue = false);
         synchronized (this) {
             if (!process.up || !process.paused) {
                 return;
@@ -291,8 +264,7 @@ final class Processes {
         ManagedProcess process = process(name);
         slowed.add(name);
         double all = process.processors > 0 ? process.processors : 1;
-        relief.change(
-                name, "cpu", () -> process.container.limitProcessors(factor > 1 ? all / factor : process.processors));
+        process.container.limitProcessors(factor > 1 ? all / factor : process.processors);
     }
 
     /** Returns the processes that a fault has slowed down at some time. */
@@ -311,10 +283,9 @@ final class Processes {
         return process.up && process.ready && !process.paused;
     }
 
-    /** Returns the state of a node. One whose pause has ended counts as running, so that the next fault can select it. */
+    /** Returns the state of a node. */
     synchronized NodeMeans.State state(String name) {
-        NodeMeans.State state = process(name).state();
-        return state == NodeMeans.State.PAUSED && relief.holds(name, THAW) ? NodeMeans.State.RUNNING : state;
+        return process(name).state();
     }
 
     /** Returns true if a process is starting, and is neither frozen nor due to be. */

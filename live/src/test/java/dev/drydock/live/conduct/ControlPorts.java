@@ -59,11 +59,9 @@ final class ControlPorts implements AutoCloseable {
         }
     }
 
-    /** Returns the values that each aspect of each process has had, without repetitions, and forgets them. */
-    synchronized Map<String, List<Object>> takeChanges() {
-        Map<String, List<Object>> taken = new TreeMap<>(changes);
-        changes.clear();
-        return taken;
+    /** Returns the values that each aspect of each process has had, without repetitions. */
+    synchronized Map<String, List<Object>> changes() {
+        return Map.copyOf(changes);
     }
 
     /** Starts this process, which accepts commands on these paths. */

@@ -50,7 +50,7 @@ public final class InjectedFaults implements AutoCloseable {
 
     /** Returns the values that each aspect of each node has had, without repetitions. */
     public Map<String, List<Object>> changes() {
-        return ports.takeChanges();
+        return ports.changes();
     }
 
     private static SortedSet<Integer> number(String name) {

@@ -18,12 +18,10 @@ import dev.drydock.sim.fault.RecurringFaults;
 import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.random.RandomStream;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -85,12 +83,8 @@ class LiveServersTest {
 
     /** Sets the condition of the first server. */
     private void setTroubles(Trouble... troubles) {
-        setTroubles(0, troubles);
-    }
-
-    private void setTroubles(int server, Trouble... troubles) {
         SortedMap<Integer, Condition> conditions = new TreeMap<>();
-        conditions.put(server, Condition.of(List.of(troubles)));
+        conditions.put(0, Condition.of(List.of(troubles)));
         servers.change(conditions);
     }
 
@@ -216,27 +210,6 @@ class LiveServersTest {
         setTroubles();
 
         assertThat(ports.logbook.missing()).singleElement().asString().endsWith("ended without effect");
-    }
-
-    static Stream<Trouble> troublesWithoutAKill() {
-        return Stream.concat(
-                troublesOfARunningServer().stream(), Stream.of(new Trouble.Drain(), new Trouble.Crash(true)));
-    }
-
-    @ParameterizedTest
-    @Tag("simulation")
-    @MethodSource("troublesWithoutAKill")
-    void faultsInARowLeaveNoGap(Trouble trouble) {
-        setTroubles(1, trouble);
-        servers.replace(() -> setTroubles(1), () -> setTroubles(1, trouble));
-        Map<String, List<Object>> inARow = ports.takeChanges();
-        assertThat(inARow.values()).isNotEmpty().allMatch(values -> values.size() == 1);
-
-        servers.replace(() -> setTroubles(1), () -> setTroubles(new Trouble.Slow(2)));
-
-        Map<String, List<Object>> freed = ports.takeChanges();
-        inARow.forEach(
-                (aspect, values) -> assertThat(freed.get(aspect)).isNotNull().isNotEqualTo(values));
     }
 
     @Test

@@ -14,6 +14,7 @@ import dev.drydock.sim.cluster.ClusterSpec;
 import dev.drydock.sim.cluster.Trial;
 import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.random.RandomStreams;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -96,18 +97,28 @@ class FaultsInBothWorldsTest {
                 "network: { loss: 100% }"
             })
     void faultsInARowLeaveNoGap(String fault) throws Exception {
-        assertThat(changes("from: 100ms, every: 100ms, until: 400ms, for: 100ms, " + fault))
+        assertThat(changes("from: 100ms, every: 100ms, until: 400ms, for: 100ms, " + fault)
+                        .values())
                 .isNotEmpty()
-                .isEqualTo(changes("at: 100ms, for: 300ms, " + fault));
+                .allMatch(values -> timesHealed(values) == 1);
+        assertThat(changes("from: 100ms, every: 100ms, until: 400ms, for: 99ms, " + fault)
+                        .values())
+                .isNotEmpty()
+                .allMatch(values -> timesHealed(values) == 3);
+    }
+
+    private static int timesHealed(List<Object> values) {
+        return Collections.frequency(values, values.getLast());
     }
 
     @Test
-    void aNodeThatTheNextFaultSparesIsFreed() throws Exception {
-        Map<String, List<Object>> changes = changes("from: 100ms, every: 20ms, until: 800ms, for: 20ms, pause: any");
+    void aPauseByRoleChoosesAmongAllNodes() throws Exception {
+        ClusterSpec spec = spec(
+                "nodes: { group: { protocol: raft, count: 1 } }",
+                "faults: [{ from: 100ms, every: 100ms, until: 500ms, for: 100ms, pause: any }]");
 
-        assertThat(changes.values())
-                .hasSize(3)
-                .allSatisfy(frozen -> assertThat(frozen).hasSizeGreaterThan(4).endsWith(false));
+        assertThat(simulated(spec)).hasSize(4);
+        assertThat(live(spec, SECOND / 200, EnumSet.of(What.PAUSED))).hasSize(4);
     }
 
     private static Map<String, List<Object>> changes(String fault) throws Exception {

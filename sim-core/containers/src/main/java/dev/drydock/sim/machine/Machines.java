@@ -1,7 +1,6 @@
 package dev.drydock.sim.machine;
 
 import dev.drydock.engine.Boot;
-import dev.drydock.engine.FaultMeans;
 import dev.drydock.engine.Life;
 import dev.drydock.engine.Life.Hold;
 import dev.drydock.protocol.placement.MachineSpec;
@@ -10,7 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** The machines of one simulation, by number. */
-public final class Machines implements FaultMeans {
+public final class Machines {
     private final List<MachineSpec> specs;
     private final Life[] lives;
     private final List<MachineObserver> observers = new ArrayList<>();

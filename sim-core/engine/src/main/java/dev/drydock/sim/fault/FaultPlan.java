@@ -53,7 +53,7 @@ public final class FaultPlan {
         this.world = world;
         this.group = group;
         this.faults = new ActiveFaults(group, observer);
-        this.healing = new Healing(world, group);
+        this.healing = new Healing(world);
         if (watcher != null) {
             faults.takeSelected();
         }
@@ -117,9 +117,26 @@ public final class FaultPlan {
         private void beginAt(long time) {
             due = time;
             if (time < duration) {
-                place = healing.plan(time);
+                place = healing.plan(time, seamlessKind());
                 world.armAt(timer, time);
             }
+        }
+
+        /** Only a repetition can be planned after an end at its time. Random faults depend on what is in effect. */
+        private Optional<Class<?>> seamlessKind() {
+            return spec instanceof FaultSpec.Repeated repeated
+                            && due < repeated.untilNanos().orElse(Long.MAX_VALUE)
+                            && !hidesItsVictims(repeated.fault())
+                    ? Optional.of(repeated.fault().getClass())
+                    : Optional.empty();
+        }
+
+        /** A selector by role skips stopped nodes, so the fault before must end for it to choose among all. */
+        private static boolean hidesItsVictims(Fault fault) {
+            return (fault instanceof Fault.Pause || fault.traits().has(FaultTraits.Effect.RESTARTS_NODES))
+                    && fault.selectors().stream()
+                            .anyMatch(
+                                    each -> !(each instanceof NodeSelector.Named || each instanceof NodeSelector.All));
         }
 
         private void beginInOrder() {
@@ -146,7 +163,10 @@ public final class FaultPlan {
                         Optional<Fault> drawn = draw.next();
                         Optional<Runnable> undo = drawn.map(fault -> fault.begin(faults, random));
                         long end = endAfter(
-                                Optional.of(many.lasting()), many.untilNanos(), undo.orElse(ActiveFaults.NOTHING));
+                                drawn.<Class<?>>map(Fault::getClass).orElse(Fault.class),
+                                Optional.of(many.lasting()),
+                                many.untilNanos(),
+                                undo.orElse(ActiveFaults.NOTHING));
                         drawn.ifPresent(fault -> report(fault, end));
                         beginAt(due + many.every().sample(random));
                     }
@@ -158,7 +178,7 @@ public final class FaultPlan {
             int misses = faults.misses();
             Runnable undo = fault.begin(faults, random);
             coverage.began(number, world.now(), faults.misses() == misses);
-            report(fault, endAfter(lasting, latest, undo));
+            report(fault, endAfter(fault.getClass(), lasting, latest, undo));
             if (lasting.isEmpty() && latest == Long.MAX_VALUE && faults.misses() == misses && goesOn(fault)) {
                 endless = fault;
             }
@@ -180,7 +200,13 @@ public final class FaultPlan {
                 NodeSelector next = new NodeSelector.Named(List.of(group.name(left.getFirst())));
                 left = left.subList(1, left.size());
                 Fault crash = new Fault.Crash(next, false);
-                report(crash, endAfter(Optional.of(rolling.down()), Long.MAX_VALUE, crash.begin(faults, random)));
+                report(
+                        crash,
+                        endAfter(
+                                crash.getClass(),
+                                Optional.of(rolling.down()),
+                                Long.MAX_VALUE,
+                                crash.begin(faults, random)));
                 beginAt(due + rolling.every().sample(random));
             }
         }
@@ -192,12 +218,12 @@ public final class FaultPlan {
         }
 
         /** Undoes a fault after its duration, but at the latest at a given time, and returns when; never if neither is given. */
-        private long endAfter(Optional<Distribution> lasting, long latest, Runnable undo) {
+        private long endAfter(Class<?> kind, Optional<Distribution> lasting, long latest, Runnable undo) {
             long now = world.now();
             long end =
                     Math.min(latest, lasting.isPresent() ? now + lasting.get().sample(random) : latest);
             if (end < Long.MAX_VALUE) {
-                healing.after(Math.max(0, end - now), end == latest ? end : end - (now - due), undo);
+                healing.after(Math.max(0, end - now), end == latest ? end : end - (now - due), kind, undo);
             }
             return end;
         }

@@ -1,20 +1,27 @@
 package dev.drydock.sim.fault;
 
-import dev.drydock.engine.FaultMeans;
 import dev.drydock.engine.Timer;
 import dev.drydock.engine.World;
 import java.util.Comparator;
+import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
  * Undoes faults when they are due to end, or all at once. A live fault may start late, and still lasts its whole time, unless
  * something is planned after its end: that first ends it, so that the order is that of a simulation.
+ *
+ * <p>A fault whose end meets the beginning of another of its kind ends just after that. In a gap, however short, a frozen process
+ * would work off its backlog.
  */
 public final class Healing {
     private final World world;
-    private final FaultMeans means;
     private final NavigableMap<Place, Open> open = new TreeMap<>(Place.ORDER);
+
+    /** The kinds of the faults that are planned to begin, and leave no gap. */
+    private final NavigableMap<Place, Class<?>> planned = new TreeMap<>(Place.ORDER);
+
     private long plans;
 
     /** A place in the planned order: a time, and among equal times the order of planning. */
@@ -24,25 +31,32 @@ public final class Healing {
     }
 
     /** Starts with nothing to undo. */
-    public Healing(World world, FaultMeans means) {
+    public Healing(World world) {
         this.world = world;
-        this.means = means;
     }
 
     private final class Open implements Runnable {
         private final Runnable undo;
         private final Timer timer = world.timer(this);
         private final Place place;
+        private final Class<?> kind;
 
-        Open(Place place, Runnable undo) {
+        Open(Place place, Class<?> kind, Runnable undo) {
             this.place = place;
+            this.kind = kind;
             this.undo = undo;
         }
 
         @Override
         public void run() {
             catchUp(place);
-            end();
+            endUnlessFollowed();
+        }
+
+        void endUnlessFollowed() {
+            if (!planned.subMap(place, new Place(place.time(), Long.MAX_VALUE)).containsValue(kind)) {
+                end();
+            }
         }
 
         void end() {
@@ -52,30 +66,38 @@ public final class Healing {
         }
     }
 
-    /** Returns the next place at a time. */
-    Place plan(long time) {
-        return new Place(time, plans++);
+    /**
+     * Returns the place of a fault that is to begin at a time.
+     *
+     * @param kind empty if the faults that end then must end first
+     */
+    Place plan(long time, Optional<Class<?>> kind) {
+        Place place = new Place(time, plans++);
+        kind.ifPresent(known -> planned.put(place, known));
+        return place;
     }
 
-    /** Begins a fault in place of those whose end was planned before it. */
+    /** Begins a planned fault, and undoes those whose end was planned before it. */
     void begin(Place place, Runnable fault) {
-        means.replace(() -> catchUp(place), fault);
+        catchUp(place);
+        planned.remove(place);
+        fault.run();
+        catchUp(place);
     }
 
-    /** Undoes the faults whose end was planned before this place. */
     private void catchUp(Place place) {
-        while (open.lowerKey(place) != null) {
-            open.firstEntry().getValue().end();
+        if (open.lowerKey(place) != null) {
+            List.copyOf(open.headMap(place).values()).forEach(Open::endUnlessFollowed);
         }
     }
 
     /**
      * Undoes a fault after a time.
      *
-     * @param planned when it would end had it begun on time
+     * @param due when it would end had it begun on time
      */
-    void after(long delayNanos, long planned, Runnable undo) {
-        Open fault = new Open(plan(planned), undo);
+    void after(long delayNanos, long due, Class<?> kind, Runnable undo) {
+        Open fault = new Open(new Place(due, plans++), kind, undo);
         open.put(fault.place, fault);
         fault.timer.arm(delayNanos);
     }

@@ -1,6 +1,5 @@
 package dev.drydock.sim.fault;
 
-import dev.drydock.engine.FaultMeans;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.balance.Randomness;
 import java.util.List;
@@ -13,7 +12,7 @@ import java.util.SortedSet;
  * nodes, the conductor of a live run to processes. Lasting damage is always passed as a whole: the combination of all
  * faults in effect.
  */
-public interface NodeMeans extends FaultMeans {
+public interface NodeMeans {
 
     /** The state of a node. */
     enum State {

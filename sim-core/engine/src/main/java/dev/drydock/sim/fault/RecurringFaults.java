@@ -1,6 +1,5 @@
 package dev.drydock.sim.fault;
 
-import dev.drydock.engine.FaultMeans;
 import dev.drydock.engine.Timer;
 import dev.drydock.engine.World;
 import dev.drydock.record.Disruption;
@@ -22,7 +21,7 @@ import java.util.stream.Collectors;
  * @param <F> the specification of a fault
  * @param <M> the means by which faults are caused
  */
-public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M extends FaultMeans> {
+public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> {
     /** With more victims than this, texts give their number instead of their names. */
     static final int MOST_NAMED = 5;
     /** The number of faults, and of events, that are reported; later ones are not. */
@@ -97,6 +96,11 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M ext
 
     protected abstract Disruption disruption(F fault);
 
+    /** Returns the kind of a fault. Those of one kind leave no gap if one ends as the next begins. */
+    protected Class<?> kind(F fault) {
+        return fault.getClass();
+    }
+
     /** Describes a fault that did not begin before the end of the run. */
     protected abstract String planned(F fault);
 
@@ -149,7 +153,7 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M ext
         world = in;
         means = by;
         observer = listener;
-        healing = new Healing(world, means);
+        healing = new Healing(world);
         for (int i = 0; i < faults.size(); i++) {
             F fault = faults.get(i);
             RandomStream random = streams.get(i);
@@ -186,7 +190,7 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M ext
         }
 
         private void arm() {
-            place = healing.plan(due);
+            place = healing.plan(due, Optional.of(kind(fault)));
             world.armAt(timer, due);
         }
 
@@ -204,7 +208,7 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M ext
             inEffect++;
             fault.lasting()
                     .map(lasting -> lasting.sample(random))
-                    .ifPresent(lasting -> healing.after(lasting, due + lasting, () -> {
+                    .ifPresent(lasting -> healing.after(lasting, due + lasting, kind(fault), () -> {
                         inEffect--;
                         occurrence.until = world.now();
                         occurrence.undo.run();

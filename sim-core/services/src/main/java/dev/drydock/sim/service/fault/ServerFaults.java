@@ -61,6 +61,11 @@ public final class ServerFaults extends RecurringFaults<ServerFault, ServerMeans
     }
 
     @Override
+    protected Class<?> kind(ServerFault fault) {
+        return fault.trouble().getClass();
+    }
+
+    @Override
     protected String planned(ServerFault fault) {
         return fault.trouble().text() + " of servers of " + service.name();
     }

@@ -1,6 +1,5 @@
 package dev.drydock.sim.service.queue;
 
-import dev.drydock.engine.FaultMeans;
 import dev.drydock.engine.Life;
 import dev.drydock.engine.Life.Hold;
 import dev.drydock.engine.balance.QueueWitness.Notice;
@@ -16,7 +15,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /** Holds the messages of one queue, and decides which consumer gets which. */
-public abstract class Broker implements RequestTarget, FaultMeans {
+public abstract class Broker implements RequestTarget {
     private final QueueParts parts;
     private final Life life = new Life(this::follow);
 
