@@ -23,9 +23,6 @@ public final class ExactCounts {
     /** For each side, the counts besides the bytes. */
     private final List<SortedMap<String, ValueRange>> sides = List.of(new TreeMap<>(), new TreeMap<>());
 
-    /** For each side, what those add up to in a turn. */
-    private final List<Map<String, ValueRange>> totals = List.of(new TreeMap<>(), new TreeMap<>());
-
     private final ComparedBytes bytes;
 
     ExactCounts(Benchmark benchmark) {
@@ -41,11 +38,7 @@ public final class ExactCounts {
         bytes.add(round, first);
         for (ProcessTurn turn : round) {
             if (!turn.warmup() && turn.side() + first < sides.size()) {
-                turn.counts().forEach((name, value) -> {
-                    add(turn.side() + first, name, value);
-                    double total = Math.rint(value * turn.operations());
-                    totals.get(turn.side() + first).merge(name, new ValueRange(total, total), ValueRange::and);
-                });
+                turn.counts().forEach((name, value) -> add(turn.side() + first, name, value));
             }
         }
     }
@@ -82,20 +75,11 @@ public final class ExactCounts {
         allocated.ifPresent(count -> all.put(AllocatedBytes.NAME, count));
         sides.get(0).forEach((name, before) -> {
             ValueRange after = sides.get(1).get(name);
-            if (after != null
-                    && before.isExact()
-                    && wanted.test(before, after)
-                    && (before.equals(after) || !isGauge(name))) {
+            if (after != null && before.isExact() && wanted.test(before, after)) {
                 all.put(name, new Count(before.low(), after.low()));
             }
         });
         return all;
-    }
-
-    /** Returns true if all turns of both builds have the same total, so that only the number of operations can differ. */
-    private boolean isGauge(String name) {
-        ValueRange before = totals.get(0).get(name);
-        return before != null && before.isExact() && before.equals(totals.get(1).get(name));
     }
 
     ComparedBytes bytes() {

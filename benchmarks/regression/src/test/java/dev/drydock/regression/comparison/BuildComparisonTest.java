@@ -120,28 +120,16 @@ class BuildComparisonTest {
         assertThat(compared.with(List.of("a reason")).lacksCounts()).isTrue();
     }
 
+    /** Half the work in half the time leaves the total of a turn as it was. */
     @Test
-    void aCounterWithTheSameTotalInEveryTurnIsNoOtherWork() {
-        race.with(
-                "a",
-                () -> IntStream.range(0, 8)
-                        .mapToObj(i -> {
-                            int operations = i % 2 == 0 ? 1 : 9;
-                            return new ProcessTurn(
-                                    i % 2,
-                                    false,
-                                    operations,
-                                    9e6 / operations,
-                                    9e6 / operations,
-                                    0,
-                                    Map.of("size", 100.0 / operations));
-                        })
-                        .toList());
+    void aCounterWithTheSameTotalInEveryTurnIsDifferentWork() {
+        ProcessTurn old = new ProcessTurn(0, false, 1, 2e6, 2e6, 0, Map.of("steps", 2.0));
+        ProcessTurn now = new ProcessTurn(1, false, 2, 1e6, 1e6, 0, Map.of("steps", 1.0));
+        race.with("a", () -> List.of(old, now, old, now));
 
         Compared compared = only();
-        assertThat(compared.result().verdict()).isEqualTo(BuildVerdict.FASTER);
-        assertThat(compared.result().counts()).doesNotContainKey("size");
-        assertThat(compared.reasons()).singleElement().asString().startsWith("size: not checked");
+        assertThat(compared.result().verdict()).isEqualTo(BuildVerdict.OTHER_WORK);
+        assertThat(compared.result().counts()).containsEntry("steps", new Count(2, 1));
     }
 
     @Test
