@@ -115,6 +115,7 @@ final class CountMeasurement implements Measurement {
                         Optional.empty(),
                         remarks,
                         times.seconds() / times.counted(),
-                        !counts.remarks().isEmpty()));
+                        !counts.remarks().isEmpty(),
+                        counts.added().keySet()));
     }
 }

@@ -789,6 +789,17 @@ class BuildComparisonTest {
     }
 
     @Test
+    void aCountThatIsOnlySavedIsNoComparison() {
+        for (String name : List.of("events", "misses")) {
+            race.with("a", () -> List.of(new ProcessTurn(0, false, 50, 1, 1, Double.NaN, Map.of(name, 7.0))));
+
+            Compared compared = sinceSaved(List.of(saved("a", 100, 7))).getFirst();
+            assertThat(compared.result().counts()).containsOnlyKeys(name);
+            assertThat(compared.with(List.of("a reason")).isEmpty()).isEqualTo(name.equals("misses"));
+        }
+    }
+
+    @Test
     void whatSavedCountsCannotTellIsNamed() {
         race.with("a", SAME).with("c", SAME);
         List<ComparedBenchmark> saved = List.of(saved("a", 100, 7), saved("b", 100, 7));

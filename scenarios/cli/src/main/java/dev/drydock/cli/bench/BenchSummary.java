@@ -44,11 +44,7 @@ record BenchSummary(
 
     /** A shard that was given nothing to compare leaves nothing out. */
     private boolean isNothingCompared() {
-        return !leftToOtherShards
-                && compared().stream()
-                        .map(Compared::result)
-                        .allMatch(result ->
-                                result.time().isEmpty() && result.counts().isEmpty());
+        return !leftToOtherShards && compared().stream().allMatch(Compared::isEmpty);
     }
 
     boolean anyFailed() {
