@@ -255,6 +255,7 @@ final class PairMeasurement implements Measurement {
                         counts.changed(),
                         Math.max(1, times.counted()),
                         suspected
+                                .filter(any -> isComparable())
                                 .map(Answer::deciding)
                                 .filter(first ->
                                         first.verdict() != found.deciding().verdict()),

@@ -133,6 +133,21 @@ class BuildComparisonTest {
     }
 
     @Test
+    void timesThatStopBeingComparableRefuteNothing() {
+        race.with("a", () -> {
+            boolean late = heard.contains("again");
+            double nanos = late ? 1000 : 2000;
+            ProcessTurn old = new ProcessTurn(0, false, 50, 1000, 1000, 0, late ? Map.of("steps", 1.0) : Map.of());
+            ProcessTurn now = new ProcessTurn(1, false, 50, nanos, nanos, 0, late ? Map.of("steps", 2.0) : Map.of());
+            return List.of(old, now, old, now);
+        });
+
+        Compared compared = only();
+        assertThat(compared.result().verdict()).isEqualTo(BuildVerdict.OTHER_WORK);
+        assertThat(compared.refuted()).isEmpty();
+    }
+
+    @Test
     void bytesThatEitherBuildLacksAreMissed() {
         race.with("a", pair(1, 8, Double.NaN, 5, 5))
                 .with("b", pair(1, Double.NaN, 8, 5, 5))
