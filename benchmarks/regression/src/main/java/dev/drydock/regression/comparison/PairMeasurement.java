@@ -277,6 +277,7 @@ final class PairMeasurement implements Measurement {
     private List<String> remarks(boolean unconfirmed) {
         List<String> remarks = new ArrayList<>(counts.remarks());
         remarks.addAll(counts.neverExact());
+        counts.added().keySet().forEach(name -> remarks.add(name + ": not checked, because the old build lacks it"));
         if (times.counted() > 0 && !counts.all().containsKey(AllocatedBytes.NAME)) {
             remarks.add("bytes: not checked, because they could not be counted in both builds");
         }

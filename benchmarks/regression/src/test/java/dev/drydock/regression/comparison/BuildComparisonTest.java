@@ -161,6 +161,17 @@ class BuildComparisonTest {
     }
 
     @Test
+    void aNewCountIsNamedButNotMissed() {
+        ProcessTurn old = new ProcessTurn(0, false, 50, 1000, 1000, 0, Map.of());
+        ProcessTurn now = new ProcessTurn(1, false, 50, 1000, 1000, 0, Map.of("hits", 5.0));
+        race.with("a", () -> List.of(old, now, old, now));
+
+        Compared compared = only();
+        assertThat(compared.reasons()).containsExactly("hits: not checked, because the old build lacks it");
+        assertThat(compared.lacksCounts()).isFalse();
+    }
+
+    @Test
     void aCountThatVanishedIsNamed() {
         ExactCounts counts = new ExactCounts(new Benchmark("a", "avgt", new TreeMap<>()));
         counts.add(0, "hits", 5);
