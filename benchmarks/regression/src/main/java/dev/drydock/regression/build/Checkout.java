@@ -166,7 +166,7 @@ record Checkout(Path top, Git git) {
     }
 
     private static Optional<String> newerThan(Path file, Function<Checkout, Stream<String>> files) throws IOException {
-        Path jar = Files.isDirectory(file) ? ClassPath.newest(ClassPath.of(file, file.toString())) : file;
+        Path jar = Files.isDirectory(file) ? ClassPath.newest(ClassPath.inFolder(file, file.toString())) : file;
         FileTime written = Files.getLastModifiedTime(jar);
         return around(jar.getParent())
                 .flatMap(checkout -> files.apply(checkout)

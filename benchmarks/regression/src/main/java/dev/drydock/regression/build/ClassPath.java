@@ -29,22 +29,14 @@ final class ClassPath {
     private ClassPath() {}
 
     /**
-     * Returns a jar with those listed in its manifest, or all jars of a folder.
+     * Returns a jar, or all jars of a folder, with those listed in their manifests.
      *
      * @param shown name in messages
      */
     static List<Path> of(Path file, String shown) {
         try {
             if (Files.isDirectory(file)) {
-                try (Stream<Path> files = Files.list(file)) {
-                    List<Path> jars = files.filter(each -> each.toString().endsWith(".jar"))
-                            .sorted()
-                            .toList();
-                    if (jars.isEmpty()) {
-                        throw new InputException("The folder " + shown + " must contain jars, but has none.");
-                    }
-                    return jars;
-                }
+                return withOutside(inFolder(file, shown));
             }
             Set<Path> jars = new LinkedHashSet<>();
             addWithManifest(file.toRealPath(), jars);
@@ -52,6 +44,34 @@ final class ClassPath {
         } catch (IOException e) {
             throw new InputException("Cannot read " + shown + " as a jar: " + Reason.of(e));
         }
+    }
+
+    /** Returns the jars of a folder, by name. */
+    static List<Path> inFolder(Path folder, String shown) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            List<Path> jars = files.filter(each -> each.toString().endsWith(".jar"))
+                    .sorted()
+                    .toList();
+            if (jars.isEmpty()) {
+                throw new InputException("The folder " + shown + " must contain jars, but has none.");
+            }
+            return jars;
+        }
+    }
+
+    /** Appends what the manifests of a folder's jars lead to. A jar of the folder replaces its {@link #originals}. */
+    private static List<Path> withOutside(List<Path> folder) {
+        Set<Path> reached = new LinkedHashSet<>();
+        for (Path jar : folder) {
+            try {
+                addWithManifest(jar.toAbsolutePath(), reached);
+            } catch (IOException e) {
+                // Java also ignores unreadable entries.
+            }
+        }
+        List<Path> names = folder.stream().map(Path::getFileName).toList();
+        return Stream.concat(folder.stream(), reached.stream().filter(jar -> !names.contains(jar.getFileName())))
+                .toList();
     }
 
     /** Returns the jar that was written last. */

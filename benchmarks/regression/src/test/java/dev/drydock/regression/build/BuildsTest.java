@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -336,21 +337,22 @@ class BuildsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "PATH/", "file:PATH/"})
-    void javaLoadsTheLibrariesOfABuildAsTheyWere(String start) throws Exception {
+    @CsvSource({"'', old.jar", "PATH/, old.jar", "file:PATH/, old.jar", "PATH/, old", "file:PATH/, old"})
+    void javaLoadsTheLibrariesOfABuildAsTheyWere(String start, String given) throws Exception {
         String listed =
                 "Class-Path: " + start.replace("PATH", repository.folder().toString());
         Repository.jar(file("old.jar"), listed + "a.jar\n", "META-INF/MANIFEST.MF");
         Repository.jar(file("a.jar"), listed + "b.jar\n", "META-INF/MANIFEST.MF");
         Repository.jar(file("b.jar"), "then", "size");
         String checksum = BuildCache.checksum(List.of(file("old.jar"), file("a.jar"), file("b.jar")));
-        Build first = here().baseline("old.jar").build().orElseThrow();
-        Build again = here().baseline("old.jar").build().orElseThrow();
+        Files.copy(file("old.jar"), Files.createDirectories(file("old")).resolve("old.jar"));
+        Build first = here().baseline(given).build().orElseThrow();
+        Build again = here().baseline(given).build().orElseThrow();
 
         Repository.jar(file("b.jar"), "today", "size", "added");
 
         assertThat(again).isEqualTo(first);
-        assertThat(first.name()).isEqualTo("old.jar@" + checksum.substring(0, 8));
+        assertThat(first.name()).isEqualTo(given + "@" + checksum.substring(0, 8));
         URL[] jars = new URL[first.classPath().size()];
         for (int i = 0; i < jars.length; i++) {
             jars[i] = first.classPath().get(i).toUri().toURL();
@@ -359,6 +361,17 @@ class BuildsTest {
             assertThat(loader.getResourceAsStream("size")).hasContent("then");
             assertThat(loader.getResource("added")).isNull();
         }
+    }
+
+    @Test
+    void aFolderThatHasItsLibrariesNeedsNoOthers() throws Exception {
+        Repository.jar(file("a.jar"), "today");
+        Repository.jar(file("old/a.jar"), "then");
+        Repository.jar(file("old/b.jar"), "Class-Path: a.jar " + file("a.jar") + "\n", "META-INF/MANIFEST.MF");
+        Files.writeString(file("old/c.jar"), "no jar");
+
+        assertThat(ClassPath.of(file("old"), "old"))
+                .containsExactly(file("old/a.jar"), file("old/b.jar"), file("old/c.jar"));
     }
 
     @Test
