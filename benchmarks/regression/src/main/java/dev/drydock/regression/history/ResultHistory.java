@@ -57,6 +57,9 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
         private final Predicate<Benchmark> wanted;
         private final Map<Benchmark, SortedMap<String, Levels>> levels = new HashMap<>();
 
+        /** The older and the newer build of each result so far. */
+        private final Map<Benchmark, List<List<String>>> compared = new HashMap<>();
+
         /** The first name of each build, by its stem. */
         private final Map<String, List<String>> names = new HashMap<>();
 
@@ -84,9 +87,11 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
                     .removeIf(time -> !(time.value() > -1 && Double.isFinite(time.value()))
                             || time.verdict() == BuildVerdict.NOT_CHECKED);
             Benchmark benchmark = result.benchmark();
+            List<List<String>> earlier = compared.computeIfAbsent(benchmark, any -> new ArrayList<>());
             times.forEach((quantity, time) -> ((TimeLevels)
-                            quantities.computeIfAbsent(quantity, any -> new TimeLevels(benchmark)))
+                            quantities.computeIfAbsent(quantity, any -> TimeLevels.after(earlier, benchmark)))
                     .add(oldBuild, newBuild, result.at(), time));
+            earlier.add(List.of(oldBuild, newBuild));
             quantities.forEach((quantity, known) -> {
                 if (known instanceof TimeLevels timed && !times.containsKey(quantity)) {
                     timed.addUntimed(oldBuild, newBuild);

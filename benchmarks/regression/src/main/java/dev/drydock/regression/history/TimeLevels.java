@@ -68,6 +68,13 @@ final class TimeLevels implements Levels {
         this.benchmark = benchmark;
     }
 
+    /** Creates levels that begin with results without a time, each given by its older and its newer build. */
+    static TimeLevels after(List<List<String>> untimed, Benchmark benchmark) {
+        TimeLevels levels = new TimeLevels(benchmark);
+        untimed.forEach(builds -> levels.addUntimed(builds.getFirst(), builds.getLast()));
+        return levels;
+    }
+
     /** Adds a change of time. */
     void add(String oldBuild, String newBuild, String at, Change time) {
         Timed next = new Timed(at, time);
@@ -181,12 +188,20 @@ final class TimeLevels implements Levels {
         times.forEach((builds, result) -> result.ifPresentOrElse(
                 timed -> place(builds.getFirst(), builds.getLast(), timed, margin),
                 () -> link(builds.getFirst(), builds.getLast())));
+        boolean untimed =
+                times.entrySet().stream().anyMatch(each -> each.getValue().isEmpty() && !isOnOneScale(each.getKey()));
         return scales.values().stream()
-                .map(scale -> curve(quantity, scale, margin))
+                .map(scale -> curve(quantity, scale, margin, untimed))
                 .toList();
     }
 
-    private Curve curve(String quantity, List<Level> scale, double margin) {
+    private boolean isOnOneScale(List<String> builds) {
+        return levels.keySet().containsAll(builds)
+                && levels.get(builds.getFirst()).reference.equals(levels.get(builds.getLast()).reference);
+    }
+
+    /** @param untimed whether the change of some result is unknown */
+    private Curve curve(String quantity, List<Level> scale, double margin, boolean untimed) {
         double[] values = searched(scale);
         List<Step> steps = blamed(NoisySteps.ofTimes(values, margin), scale);
         boolean unclear = scale.stream().anyMatch(each -> Math.abs(each.point.value() / each.searched - 1) > margin);
@@ -200,6 +215,9 @@ final class TimeLevels implements Levels {
                 scale.getFirst().reference,
                 scale.stream().map(Level::point).toList(),
                 steps,
-                unclear || bridged.contains(scale.getFirst().reference) || Steps.mayHide(values, steps, margin));
+                untimed
+                        || unclear
+                        || bridged.contains(scale.getFirst().reference)
+                        || Steps.mayHide(values, steps, margin));
     }
 }

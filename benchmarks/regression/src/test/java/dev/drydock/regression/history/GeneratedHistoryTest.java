@@ -113,9 +113,7 @@ class GeneratedHistoryTest {
         assertThat(curve.steps().stream().map(step -> curve.since(step).build()))
                 .containsExactlyElementsOf(planted);
         assertThat(curve.points()).hasSize(lines.size() - untimed.size());
-        if (shape == Shape.CHAIN) {
-            assertThat(curve.unsettled()).isTrue();
-        }
+        assertThat(curve.unsettled()).isTrue();
 
         untimed.forEach(build -> lines.add(clear(build, 1)));
         assertTrueSteps("times that were measured later");
@@ -380,6 +378,23 @@ class GeneratedHistoryTest {
                 before,
                 after,
                 jdk));
+    }
+
+    @Test
+    void aResultWithoutATimeIsTooFewWhereverItIs() throws IOException {
+        for (int untimed = 0; untimed < 14; untimed++) {
+            lines.clear();
+            for (int old = 0; old < 14; old++) {
+                lines.add(line(old, old + 1, BuildVerdict.NO_DIFFERENCE, 0, 0.01, 6));
+            }
+            String timed = lines.get(untimed);
+            addBytes(untimed, untimed + 1, 24, 24, 21);
+            lines.set(untimed, lines.removeLast().replace("\"verdict", "\"mode\":\"avgt\",\"verdict"));
+            assertThat(curve().unsettled()).as("result %d", untimed).isTrue();
+
+            lines.add(timed);
+            assertThat(curve().unsettled()).as("result %d, timed later", untimed).isFalse();
+        }
     }
 
     @Test
