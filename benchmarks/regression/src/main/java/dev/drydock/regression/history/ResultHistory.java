@@ -95,6 +95,8 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
             quantities.forEach((quantity, known) -> {
                 if (known instanceof TimeLevels timed && !times.containsKey(quantity)) {
                     timed.addUntimed(oldBuild, newBuild);
+                } else if (known instanceof CountLevels counted) {
+                    counted.link(oldBuild, newBuild);
                 }
             });
             int jdk = ComparedBenchmark.jdk(result.machine()).orElse(0);

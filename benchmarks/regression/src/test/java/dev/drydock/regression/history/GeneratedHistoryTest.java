@@ -393,8 +393,35 @@ class GeneratedHistoryTest {
             assertThat(curve().unsettled()).as("result %d", untimed).isTrue();
 
             lines.add(timed);
-            assertThat(curve().unsettled()).as("result %d, timed later", untimed).isFalse();
+            assertThat(curve().unsettled())
+                    .as("result %d, timed later", untimed)
+                    .isFalse();
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void resultsWithoutACountHideNoStep(int seed) throws IOException {
+        random = new Random(seed);
+        int from = random.nextInt(1, 6);
+        int until = from + random.nextInt(1, 4);
+        int later = random.nextBoolean() ? 24 : 240;
+        boolean otherJdk = random.nextBoolean();
+        for (int old = 0; old < 12; old++) {
+            int bytes = old < from ? 24 : later;
+            addBytes(old, old + 1, bytes, bytes, old >= from && otherJdk ? 25 : 21);
+            if (old >= from && old < until) {
+                lines.add(lines.removeLast().replaceFirst("\"bytes\":\\{.*?},", ""));
+            }
+        }
+
+        Curve curve = curve();
+        assertThat(curve.points().getLast().build()).isEqualTo("12");
+        assertThat(curve.unsettled()).isEqualTo(otherJdk);
+        assertThat(curve.steps().stream()
+                        .map(step -> curve.before(step).build() + " to "
+                                + curve.since(step).build()))
+                .isEqualTo(later == 24 || otherJdk ? List.of() : List.of(from + " to " + until));
     }
 
     @Test
