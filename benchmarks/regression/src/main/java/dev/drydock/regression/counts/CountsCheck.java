@@ -68,8 +68,7 @@ public final class CountsCheck {
             IntFunction<Counts> measure = number ->
                     count.apply(shortFork.run(benchmark), number < PROCESSES ? longFork.run(benchmark) : longTurns);
             if (before.isPresent()) {
-                Counts usable =
-                        withJmh.map(old -> OldCounts.comparable(old, turns)).orElseGet(before::get);
+                Counts usable = before.get().withJmh() ? OldCounts.comparable(before.get(), turns) : before.get();
                 return compared(measure, benchmark, completed(usable, now), now);
             }
             return new New(benchmark, accepting ? confirmed(now, 1, measure, AllocatedBytes.margin(benchmark)) : now);

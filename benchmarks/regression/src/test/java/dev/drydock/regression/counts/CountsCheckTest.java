@@ -89,6 +89,17 @@ class CountsCheckTest {
     }
 
     @Test
+    void acceptingReplacesAnOldMeanThatCannotBeCompared() {
+        Counts old = new Counts(
+                accepted(120, 7).of(STEP).orElseThrow().exact(), new TreeSet<>(), OptionalDouble.of(12), true);
+        AcceptedCounts file = new AcceptedCounts(25, List.of(new Counted(STEP, old)));
+
+        assertThat(check(file, false, 120, 30_000)).isInstanceOf(Same.class);
+        assertThat(check(file, true, 120, 30_000))
+                .isEqualTo(new Same(STEP, new Counts(old.exact(), old.varying(), OptionalDouble.of(120))));
+    }
+
+    @Test
     void theFewestBytesAfterTheWarmupCount() {
         fork(216, 7);
         assertThat(check(accepted(216, 7), false)).isInstanceOf(Same.class);
