@@ -134,14 +134,14 @@ final class BenchCountsText {
                 && !counts.varying().contains(AllocatedBytes.NAME);
     }
 
-    /** Returns true if the accepted counts are those of an earlier release, and have no mean that could be compared. */
+    /** Returns true if the accepted counts have bytes, but no mean that could be compared. Scenarios need none. */
     private static boolean lacksMean(CountFinding finding) {
         Stream<Counts> before = switch (finding) {
             case Same same -> Stream.of(same.before());
             case Changed changed -> Stream.of(changed.before());
             default -> Stream.empty();
         };
-        return before.anyMatch(counts -> counts.withJmh() && counts.meanBytes().isEmpty());
+        return !finding.benchmark().isScenario() && before.anyMatch(counts -> !lacksBytes(counts) && counts.meanBytes().isEmpty());
     }
 
     /**
@@ -194,7 +194,7 @@ final class BenchCountsText {
                 .filter(BenchCountsText::lacksMean)
                 .map(finding -> labels.of(finding.benchmark()))
                 .toList();
-        if (!withoutMean.isEmpty()) {
+        if (!otherJdk && !withoutMean.isEmpty()) {
             out.println("Occasional allocations are not checked until --accept writes a comparable " + Counts.MEAN_BYTES
                     + ": " + ListText.first(withoutMean, EXAMPLES, ", "));
         }

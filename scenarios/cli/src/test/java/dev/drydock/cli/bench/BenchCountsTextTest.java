@@ -54,8 +54,8 @@ class BenchCountsTextTest {
 
     @Test
     void bytesAreEitherCheckedOrNamed() {
-        Counts exact = new Counts(new TreeMap<>(Map.of("bytes", 8.0)), new TreeSet<>());
-        Counts varying = new Counts(new TreeMap<>(Map.of("events", 7.0)), new TreeSet<>(List.of("bytes")));
+        Counts exact = new Counts(new TreeMap<>(Map.of("bytes", 8.0)), new TreeSet<>(), OptionalDouble.of(8));
+        Counts varying = new Counts(new TreeMap<>(Map.of("events", 7.0)), new TreeSet<>(List.of("bytes")), OptionalDouble.of(8));
         Counts uncounted = new Counts(varying.exact(), new TreeSet<>());
         for (Counts counts : List.of(exact, varying, uncounted)) {
             for (CountFinding finding : List.of(
@@ -74,7 +74,7 @@ class BenchCountsTextTest {
 
     /** Earlier releases saved no mean, or that of a warm-up batch, which may be smaller than a measured one. */
     @ParameterizedTest
-    @CsvSource({"1000, true, false", "100, true, true", ", true, true", ", false, false"})
+    @CsvSource({"1000, true, false", "100, true, true", ", true, true", ", false, true"})
     void anOldMeanIsEitherCheckedOrNamed(Double mean, boolean old, boolean named) {
         Counts saved = new Counts(
                 new TreeMap<>(Map.of("bytes", 1000.0)),
