@@ -141,7 +141,9 @@ final class BenchCountsText {
             case Changed changed -> Stream.of(changed.before());
             default -> Stream.empty();
         };
-        return !finding.benchmark().isScenario() && before.anyMatch(counts -> !lacksBytes(counts) && counts.meanBytes().isEmpty());
+        return !finding.benchmark().isScenario()
+                && before.anyMatch(
+                        counts -> !lacksBytes(counts) && counts.meanBytes().isEmpty());
     }
 
     /**
@@ -197,6 +199,10 @@ final class BenchCountsText {
         if (!otherJdk && !withoutMean.isEmpty()) {
             out.println("Occasional allocations are not checked until --accept writes a comparable " + Counts.MEAN_BYTES
                     + ": " + ListText.first(withoutMean, EXAMPLES, ", "));
+        }
+        if (accepted && broken > 0 && jdk > 0 && jdk != java.feature()) {
+            out.println(
+                    "The bytes of JDK " + jdk + " were removed for failed benchmarks too: accept again once they run.");
         }
         if (otherJdk) {
             out.println("Allocated bytes were not checked, because the file has those of JDK " + jdk

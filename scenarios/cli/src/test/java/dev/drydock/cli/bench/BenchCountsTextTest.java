@@ -55,7 +55,8 @@ class BenchCountsTextTest {
     @Test
     void bytesAreEitherCheckedOrNamed() {
         Counts exact = new Counts(new TreeMap<>(Map.of("bytes", 8.0)), new TreeSet<>(), OptionalDouble.of(8));
-        Counts varying = new Counts(new TreeMap<>(Map.of("events", 7.0)), new TreeSet<>(List.of("bytes")), OptionalDouble.of(8));
+        Counts varying =
+                new Counts(new TreeMap<>(Map.of("events", 7.0)), new TreeSet<>(List.of("bytes")), OptionalDouble.of(8));
         Counts uncounted = new Counts(varying.exact(), new TreeSet<>());
         for (Counts counts : List.of(exact, varying, uncounted)) {
             for (CountFinding finding : List.of(
@@ -105,6 +106,22 @@ class BenchCountsTextTest {
                         STEP, before, now, new TreeSet<>(now.exact().keySet())));
 
         assertThat(out.toString()).contains("1 meanBytes before, 2 now");
+    }
+
+    /** A new file has the version 0. */
+    @ParameterizedTest
+    @CsvSource({"21, true", "25, false", "0, false"})
+    void bytesThatAcceptingCannotReplaceAreNamed(int jdkOfFile, boolean named) {
+        new BenchCountsText(new PrintWriter(out), new PrintWriter(out), List.of())
+                .summary(
+                        List.of(new CountFinding.Broken(STEP, "it threw")),
+                        Path.of("c.json"),
+                        true,
+                        new BenchmarkJava(Path.of("jdk"), "25.0.1", 25),
+                        jdkOfFile);
+
+        assertThat(out.toString().contains("were removed for failed benchmarks"))
+                .isEqualTo(named);
     }
 
     @Test
