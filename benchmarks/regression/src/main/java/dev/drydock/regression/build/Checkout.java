@@ -114,7 +114,8 @@ record Checkout(Path top, Git git) {
     private boolean isOutput(String name) {
         return !isSource(name)
                 && (name.endsWith(".log")
-                        || isSavedResults(name.replaceFirst("\\.html$", ".jsonl"))
+                        || Stream.of(".jsonl", ".json", ".ndjson", "")
+                                .anyMatch(ending -> isSavedResults(name.replaceFirst("\\.html$", ending)))
                         || isCounts(top.resolve(name)));
     }
 

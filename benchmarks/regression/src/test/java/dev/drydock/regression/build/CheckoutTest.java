@@ -210,6 +210,8 @@ class CheckoutTest {
                 {"benchmark":"A.a","verdict":"faster","old":"a","new":"b"}
                 """);
         Files.writeString(folder.resolve("history.html"), "curves");
+        Files.copy(folder.resolve("history.jsonl"), folder.resolve("results.json"));
+        Files.writeString(folder.resolve("results.html"), "curves");
         Files.writeString(folder.resolve("counts.json"), "{\"jdk\": 25, \"counts\": [\n]}\n");
         Files.writeString(folder.resolve("bench.log"), "Building ...");
 
