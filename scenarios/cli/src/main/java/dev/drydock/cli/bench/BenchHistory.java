@@ -46,6 +46,10 @@ record BenchHistory(Path file, List<String> patterns, double margin, boolean jso
         BenchHistoryCurves curves = new BenchHistoryCurves(history);
         if (json) {
             out.print(BenchHistoryJson.of(history));
+            curves.courses().stream()
+                    .filter(BenchHistoryText::hasTooFew)
+                    .forEach(course ->
+                            err.println("warning: " + course.label() + " has too few results to show every step"));
         } else {
             Screen screen = new Screen(style);
             new BenchHistoryText(curves, style, Console.wraps()).describe(screen);

@@ -76,7 +76,7 @@ record BenchHistoryText(BenchHistoryCurves history, TextStyle style, boolean wra
                 + span;
     }
 
-    private static boolean hasTooFew(BenchHistoryCurves.Course course) {
+    static boolean hasTooFew(BenchHistoryCurves.Course course) {
         return course.curves().stream().anyMatch(Curve::unsettled)
                 || (!course.hasSteps() && course.main().points().size() < 2 * Steps.SHORTEST);
     }

@@ -156,6 +156,10 @@ public class BenchHistoryTest {
         print(List.of(), false);
 
         assertThat(out.toString().replaceAll("by (9\\d|10\\d) %", "by 100 %")).contains(answer);
+
+        print(List.of(), true);
+        assertThat(err.toString().contains("MapStep.steps has too few"))
+                .isEqualTo(out.toString().contains("too few"));
     }
 
     @Test
