@@ -36,7 +36,8 @@ class FaultTimesTest {
 
     private static List<FaultBand> bands(List<String> kinds, long late) {
         return IntStream.range(0, kinds.size())
-                .mapToObj(i -> OldFaults.band(kinds.get(i) + " n1", 2 * i * SECOND + late, (2 * i + 1) * SECOND + late))
+                .mapToObj(
+                        i -> OldFaults.band(kinds.get(i) + " n1", 2L * i * SECOND + late, (2L * i + 1) * SECOND + late))
                 .toList();
     }
 
