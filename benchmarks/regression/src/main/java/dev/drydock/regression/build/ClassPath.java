@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
@@ -38,8 +39,11 @@ final class ClassPath {
             if (Files.isDirectory(file)) {
                 return withOutside(inFolder(file, shown));
             }
-            Set<Path> jars = new LinkedHashSet<>();
-            addWithManifest(file.toRealPath(), jars);
+            Path jar = file.toRealPath();
+            // Fails if it is no jar.
+            listed(jar);
+            Set<Path> jars = new LinkedHashSet<>(List.of(jar));
+            addListed(jar, Set.of(), jars);
             return List.copyOf(jars);
         } catch (IOException e) {
             throw new InputException("Cannot read " + shown + " as a jar: " + Reason.of(e));
@@ -60,18 +64,27 @@ final class ClassPath {
     }
 
     /** Appends what the manifests of a folder's jars lead to. A jar of the folder replaces its {@link #originals}. */
-    private static List<Path> withOutside(List<Path> folder) {
-        Set<Path> reached = new LinkedHashSet<>();
+    private static List<Path> withOutside(List<Path> folder) throws IOException {
+        Set<String> names = new HashSet<>();
+        Set<Path> own = new LinkedHashSet<>();
         for (Path jar : folder) {
-            try {
-                addWithManifest(jar.toAbsolutePath(), reached);
-            } catch (IOException e) {
-                // Java also ignores unreadable entries.
+            names.add(jar.getFileName().toString());
+            own.add(real(jar));
+        }
+        Set<Path> reached = new LinkedHashSet<>(own);
+        own.forEach(jar -> addListed(jar, names, reached));
+        List<Path> all = new ArrayList<>(folder);
+        for (Path jar : reached) {
+            if (!own.contains(real(jar))) {
+                all.add(jar);
             }
         }
-        List<Path> names = folder.stream().map(Path::getFileName).toList();
-        return Stream.concat(folder.stream(), reached.stream().filter(jar -> !names.contains(jar.getFileName())))
-                .toList();
+        return all;
+    }
+
+    /** Java follows links before it resolves the entries of a manifest. */
+    private static Path real(Path jar) throws IOException {
+        return Files.exists(jar) ? jar.toRealPath() : jar;
     }
 
     /** Returns the jar that was written last. */
@@ -80,15 +93,27 @@ final class ClassPath {
                 jars, Comparator.comparingLong(jar -> jar.toFile().lastModified()));
     }
 
-    private static void addWithManifest(Path jar, Set<Path> jars) throws IOException {
-        if (!jars.add(jar)) {
-            return;
-        }
-        for (String other : listed(jar)) {
-            Path path = beside(jar, other);
-            if (path != null && Files.isRegularFile(path)) {
-                addWithManifest(path, jars);
+    /**
+     * Adds the jars to which a manifest leads. Like Java, it ignores each entry that is no readable jar.
+     *
+     * @param replaced names of the jars whose {@link #originals} are not followed
+     */
+    private static void addListed(Path jar, Set<String> replaced, Set<Path> jars) {
+        List<String> originals = originals(jar, replaced);
+        for (String entry : readable(jar).orElse(List.of())) {
+            Path path = originals.contains(entry) ? null : beside(jar, entry);
+            if (path != null && Files.isRegularFile(path) && readable(path).isPresent() && jars.add(path)) {
+                addListed(path, replaced, jars);
             }
+        }
+    }
+
+    /** Returns the entries of a jar's manifest; empty if it is unreadable. */
+    private static Optional<List<String>> readable(Path jar) {
+        try {
+            return Optional.of(listed(jar));
+        } catch (IOException e) {
+            return Optional.empty();
         }
     }
 
@@ -103,11 +128,7 @@ final class ClassPath {
 
     /** Returns the folders in a jar's manifest; none if it is unreadable. */
     static Stream<String> folders(Path jar) {
-        try {
-            return listed(jar).stream().filter(entry -> entry.matches(".*[./]"));
-        } catch (IOException e) {
-            return Stream.empty();
-        }
+        return readable(jar).orElse(List.of()).stream().filter(entry -> entry.matches(".*[./]"));
     }
 
     /** Returns true if an entry of a manifest leads to the same place wherever its jar is copied. */
@@ -117,17 +138,13 @@ final class ClassPath {
 
     /** Returns the absolute entries of a jar's manifest that lead to files of these names; none if it is unreadable. */
     static List<String> originals(Path jar, Set<String> names) {
-        try {
-            return listed(jar).stream()
-                    .filter(entry -> isAbsolute(entry) && !entry.endsWith("/"))
-                    .filter(entry -> {
-                        Path path = beside(jar, entry);
-                        return path != null && names.contains(String.valueOf(path.getFileName()));
-                    })
-                    .toList();
-        } catch (IOException e) {
-            return List.of();
-        }
+        return readable(jar).orElse(List.of()).stream()
+                .filter(entry -> isAbsolute(entry) && !entry.endsWith("/"))
+                .filter(entry -> {
+                    Path path = beside(jar, entry);
+                    return path != null && names.contains(String.valueOf(path.getFileName()));
+                })
+                .toList();
     }
 
     /** Copies a jar without its {@link #originals}. If it has any, it also loses its signatures, which cover the manifest. */

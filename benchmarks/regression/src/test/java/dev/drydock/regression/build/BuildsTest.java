@@ -12,6 +12,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -361,6 +362,28 @@ class BuildsTest {
             assertThat(loader.getResourceAsStream("size")).hasContent("then");
             assertThat(loader.getResource("added")).isNull();
         }
+    }
+
+    /** With links, entries that are no jars, and jars of equal names. */
+    @ParameterizedTest
+    @ValueSource(strings = {"v1/app", "v1/app/b.jar", "linked", "links", "links/b.jar"})
+    void aBuildHasTheLibrariesThatJavaFinds(String given) throws Exception {
+        Repository.jar(file("v1/lib/l.jar"), "library", "l");
+        Repository.jar(file("v1/other/b.jar"), "namesake", "n");
+        Files.writeString(file("v1/lib/l.pom"), "<project/>");
+        Repository.jar(
+                file("v1/app/b.jar"),
+                "Class-Path: ../lib/l.pom gone.jar ../lib/l.jar ../other/b.jar\n",
+                "META-INF/MANIFEST.MF");
+        Files.createSymbolicLink(file("linked"), file("v1/app"));
+        Files.createSymbolicLink(Files.createDirectories(file("links")).resolve("b.jar"), file("v1/app/b.jar"));
+
+        List<Path> found = new ArrayList<>();
+        for (Path jar : ClassPath.of(file(given), given)) {
+            found.add(file("v1").toRealPath().relativize(jar.toRealPath()));
+        }
+
+        assertThat(found).map(Path::toString).containsExactly("app/b.jar", "lib/l.jar", "other/b.jar");
     }
 
     @Test
