@@ -27,8 +27,11 @@ record Checkout(Path top, Git git) {
     private static final Pattern SOURCE = Pattern.compile(
             "(^|.*/)src/.*|.*\\.(java|kt|kts|scala|groovy|gradle|xml|properties|toml)|.*/", Pattern.DOTALL);
 
-    private static final Pattern COUNTS = Pattern.compile("\\{\\s*\"jdk\":\\s*\\d+,\\s*\"counts\":");
-    private static final int COUNTS_BYTES = 64;
+    /** How a counts file and a page of Drydock's begin. */
+    private static final Pattern COUNTS_OR_PAGE = Pattern.compile(
+            "\\{\\s*\"jdk\":\\s*\\d+,\\s*\"counts\":|<!DOCTYPE html>.* – Drydock</title>", Pattern.DOTALL);
+
+    private static final int HEAD_BYTES = 2_048;
 
     private static final Pattern FULL_NAME = Pattern.compile("[0-9a-f]{40,64}");
     private static final Pattern ABBREVIATION = Pattern.compile("[0-9a-f]{7,39}");
@@ -112,19 +115,16 @@ record Checkout(Path top, Git git) {
 
     /** Returns true for what comparisons leave in a checkout: results, their page, counts and logs. */
     private boolean isOutput(String name) {
-        return !isSource(name)
-                && (name.endsWith(".log")
-                        || Stream.of(".jsonl", ".json", ".ndjson", "")
-                                .anyMatch(ending -> isSavedResults(name.replaceFirst("\\.html$", ending)))
-                        || isCounts(top.resolve(name)));
+        return !isSource(name) && (name.endsWith(".log") || isSavedResults(name) || isCountsOrPage(top.resolve(name)));
     }
 
-    private static boolean isCounts(Path file) {
+    private static boolean isCountsOrPage(Path file) {
         if (!Files.isRegularFile(file)) {
             return false;
         }
         try (InputStream in = Files.newInputStream(file)) {
-            return COUNTS.matcher(new String(in.readNBytes(COUNTS_BYTES), StandardCharsets.UTF_8))
+            return COUNTS_OR_PAGE
+                    .matcher(new String(in.readNBytes(HEAD_BYTES), StandardCharsets.UTF_8))
                     .lookingAt();
         } catch (IOException unreadable) {
             return false;

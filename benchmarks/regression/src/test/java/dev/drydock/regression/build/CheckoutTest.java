@@ -209,9 +209,9 @@ class CheckoutTest {
         Files.writeString(folder.resolve("history.jsonl"), """
                 {"benchmark":"A.a","verdict":"faster","old":"a","new":"b"}
                 """);
-        Files.writeString(folder.resolve("history.html"), "curves");
-        Files.copy(folder.resolve("history.jsonl"), folder.resolve("results.json"));
-        Files.writeString(folder.resolve("results.html"), "curves");
+        Files.copy(folder.resolve("history.jsonl"), folder.resolve("results.txt"));
+        Files.writeString(
+                folder.resolve("results.html"), "<!DOCTYPE html>\n<html><title>results.txt – Drydock</title>");
         Files.writeString(folder.resolve("counts.json"), "{\"jdk\": 25, \"counts\": [\n]}\n");
         Files.writeString(folder.resolve("bench.log"), "Building ...");
 

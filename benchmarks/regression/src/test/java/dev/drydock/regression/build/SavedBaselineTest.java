@@ -27,6 +27,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SavedBaselineTest {
+    private static final String PAGE = "<!DOCTYPE html><title>saved.jsonl – Drydock</title>";
+
     @TempDir
     Path place;
 
@@ -178,7 +180,7 @@ class SavedBaselineTest {
                 : repository.builds();
         String parent = builds.current().name();
         save(parent, 1, "Queue.add");
-        Files.writeString(folder.resolve("saved.html"), "curves");
+        Files.writeString(folder.resolve("saved.html"), PAGE);
         repository.commit("slower");
         save(builds.current(), 2, "Queue.add");
 
@@ -188,7 +190,7 @@ class SavedBaselineTest {
             }
             switch (renamed) {
                 case "plug-in" -> Repository.jar(plugin, "slower", "META-INF/maven/" + retry);
-                case "page" -> Files.writeString(folder.resolve("saved.html"), "curves " + retry);
+                case "page" -> Files.writeString(folder.resolve("saved.html"), PAGE + retry);
                 case "jar" -> builds = new Builds(repository.options(null), repository.machine());
                 default -> repository.git("config", "core.abbrev", String.valueOf(7 + retry));
             }

@@ -88,6 +88,10 @@ public class BenchHistoryTest {
                 .endsWith("Curves: " + folder.resolve("results.html") + "\n");
         assertThat(err.toString()).isEmpty();
         assertThat(folder.resolve("results.html")).content().contains("slower by 9.9 % since c20");
+        assertThat(folder.resolve("results.html"))
+                .content()
+                .as("what keeps the page from counting as an input of builds")
+                .matches("(?s)<!DOCTYPE html>.{0,1000} – Drydock</title>.*");
     }
 
     @Test
