@@ -10,16 +10,14 @@ import dev.drydock.stats.Steps;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
  * Converts the counts of a benchmark to a common scale, on which a change of environment is no step. An older build that
- * was not measured itself starts a new scale, unless results without this count link it to one.
+ * was not measured itself starts a new scale.
  */
 final class CountLevels implements Levels {
     /** Noise in a count reaches this many times its upper quartile. */
@@ -33,12 +31,7 @@ final class CountLevels implements Levels {
     private final List<Counted> counts = new ArrayList<>();
     private final Map<String, Level> levels = new HashMap<>();
     private final Map<String, List<Level>> scales = new LinkedHashMap<>();
-
-    /** For each build, the nearest that has this count: itself, or else one of its baselines. */
-    private final Map<String, String> nearest = new HashMap<>();
-
-    /** The references of the scales with a gap whose two ends cannot be compared. */
-    private final Set<String> bridged = new HashSet<>();
+    private boolean hasGap;
 
     /**
      * A count on a scale.
@@ -86,25 +79,25 @@ final class CountLevels implements Levels {
         }
     }
 
-    /** @param origin the older build, or else its nearest baseline with this count */
-    private record Counted(
-            String origin, String oldBuild, String newBuild, String at, int jdk, Count count, boolean few) {}
+    private record Counted(String oldBuild, String newBuild, String at, int jdk, Count count, boolean few) {}
 
     CountLevels(Benchmark benchmark, String name) {
         this.benchmark = benchmark;
         this.name = name;
     }
 
-    /** Adds a result, which may rest on few pairs. */
-    void add(String oldBuild, String newBuild, String at, int jdk, Count count, boolean few) {
-        counts.add(new Counted(nearest.getOrDefault(oldBuild, oldBuild), oldBuild, newBuild, at, jdk, count, few));
-        nearest.put(oldBuild, oldBuild);
-        nearest.put(newBuild, newBuild);
+    String name() {
+        return name;
     }
 
-    /** Links the builds of a result, which may lack this count. */
-    void link(String oldBuild, String newBuild) {
-        nearest.computeIfAbsent(newBuild, any -> nearest.get(oldBuild));
+    /** Notes that a later result lacks this count, so that a change may be unknown. */
+    void addGap() {
+        hasGap = true;
+    }
+
+    /** Adds a result, which may rest on few pairs. */
+    void add(String oldBuild, String newBuild, String at, int jdk, Count count, boolean few) {
+        counts.add(new Counted(oldBuild, newBuild, at, jdk, count, few));
     }
 
     @Override
@@ -124,8 +117,7 @@ final class CountLevels implements Levels {
                                 at -> scale.get(at).tolerance,
                                 at -> scale.get(at).baseline,
                                 (earlier, later, since) -> isAlike(scale.get(earlier), scale.get(later), since)),
-                        bridged.contains(scale.getFirst().reference)
-                                || IntStream.range(1, scale.size()).anyMatch(at -> isUnsettled(scale, at))))
+                        hasGap || IntStream.range(1, scale.size()).anyMatch(at -> isUnsettled(scale, at))))
                 .toList();
     }
 
@@ -213,10 +205,7 @@ final class CountLevels implements Levels {
                     .map(fork -> fork - count.after() + count.before())
                     .toList();
             Count own = new Count(count.before(), count.before(), count.mean(), 0, false, forks, count.withJmh());
-            add(
-                    levels.containsKey(result.origin)
-                            ? afterGap(result, own, tolerance)
-                            : new Level(result.oldBuild, first, own, tolerance, result.jdk, 0, 0, result.few));
+            add(new Level(result.oldBuild, first, own, tolerance, result.jdk, 0, 0, result.few));
         }
         Level old = levels.get(result.oldBuild);
         // One more byte in the older build may be stray, unless the newer build has it too.
@@ -230,7 +219,11 @@ final class CountLevels implements Levels {
         double before = changed ? count.before() : old.measured();
         double drawn = old.point.value();
         List<Level> scale = scales.get(old.reference);
-        double value = scaled(drawn, before, count.after(), tolerance);
+        // If the environment changed the older build's count, only the ratio is comparable, or near 0 the difference.
+        double value = count.after() + (drawn - before);
+        if (exceedsStray(0, Math.min(Math.min(drawn, before), Math.abs(drawn - before)), tolerance)) {
+            value = drawn * count.after() / before;
+        }
         if (value < 0 && count.after() >= 0 && CountSteps.isStep(0, value, tolerance)) {
             // The scale has no room for this fall, so it moves to today's environment.
             lift(old.reference, before - drawn);
@@ -243,27 +236,6 @@ final class CountLevels implements Levels {
         }
         Point point = new Point(result.newBuild, result.at, Math.max(Math.min(0, count.after()), value));
         add(new Level(old.reference, point, count, tolerance, result.jdk, scale.size(), old.index, result.few));
-    }
-
-    /** Continues a scale with an older build whose own result lacks the count. */
-    private Level afterGap(Counted result, Count own, double tolerance) {
-        Level last = levels.get(result.origin);
-        double value = last.point.value();
-        if (last.jdk == result.jdk && last.count.mean() == own.mean() && last.count.withJmh() == own.withJmh()) {
-            value = Math.max(Math.min(0, own.after()), scaled(value, last.measured(), own.after(), tolerance));
-        } else {
-            bridged.add(last.reference);
-        }
-        Point point = new Point(result.oldBuild, result.at, value);
-        int index = scales.get(last.reference).size();
-        return new Level(last.reference, point, own, tolerance, result.jdk, index, last.index, result.few);
-    }
-
-    /** If the environment changed the older build's count, only the ratio is comparable, or near 0 the difference. */
-    private static double scaled(double drawn, double before, double after, double tolerance) {
-        return exceedsStray(0, Math.min(Math.min(drawn, before), Math.abs(drawn - before)), tolerance)
-                ? drawn * after / before
-                : after + (drawn - before);
     }
 
     /** Returns true for a step of more than the bytes that a measurement itself may allocate. */

@@ -95,8 +95,9 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
             quantities.forEach((quantity, known) -> {
                 if (known instanceof TimeLevels timed && !times.containsKey(quantity)) {
                     timed.addUntimed(oldBuild, newBuild);
-                } else if (known instanceof CountLevels counted) {
-                    counted.link(oldBuild, newBuild);
+                } else if (known instanceof CountLevels counted
+                        && !result.counts().containsKey(counted.name())) {
+                    counted.addGap();
                 }
             });
             int jdk = ComparedBenchmark.jdk(result.machine()).orElse(0);

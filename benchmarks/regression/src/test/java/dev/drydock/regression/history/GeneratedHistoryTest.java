@@ -53,6 +53,27 @@ class GeneratedHistoryTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    void resultsWithoutACountAreTooFewAndMakeNoStep(int seed) throws IOException {
+        random = new Random(seed);
+        int from = random.nextInt(1, 12);
+        int until = from + random.nextInt(1, 4);
+        int later = random.nextBoolean() ? 24 : 240;
+        for (int old = 0; old < 12; old++) {
+            int bytes = old < from ? 24 : later;
+            addBytes(old, old + 1, bytes, bytes, 25);
+            if (old >= from && old < until) {
+                lines.add(lines.removeLast().replaceFirst("\"bytes\":\\{.*?},", ""));
+            }
+        }
+
+        assertThat(curves())
+                .filteredOn(curve -> curve.quantity().equals("bytes"))
+                .isNotEmpty()
+                .allMatch(curve -> curve.unsettled() && curve.steps().isEmpty());
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
     void showsThePlantedStepsAndNoOthers(int seed) throws IOException {
         random = new Random(seed);
         shape = Shape.values()[seed % Shape.values().length];
@@ -399,31 +420,6 @@ class GeneratedHistoryTest {
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("seeds")
-    void resultsWithoutACountHideNoStep(int seed) throws IOException {
-        random = new Random(seed);
-        int from = random.nextInt(1, 6);
-        int until = from + random.nextInt(1, 4);
-        int later = random.nextBoolean() ? 24 : 240;
-        boolean otherJdk = random.nextBoolean();
-        for (int old = 0; old < 12; old++) {
-            int bytes = old < from ? 24 : later;
-            addBytes(old, old + 1, bytes, bytes, old >= from && otherJdk ? 25 : 21);
-            if (old >= from && old < until) {
-                lines.add(lines.removeLast().replaceFirst("\"bytes\":\\{.*?},", ""));
-            }
-        }
-
-        Curve curve = curve();
-        assertThat(curve.points().getLast().build()).isEqualTo("12");
-        assertThat(curve.unsettled()).isEqualTo(otherJdk);
-        assertThat(curve.steps().stream()
-                        .map(step -> curve.before(step).build() + " to "
-                                + curve.since(step).build()))
-                .isEqualTo(later == 24 || otherJdk ? List.of() : List.of(from + " to " + until));
-    }
-
     @Test
     void earlySlowdownsAreNoNoiseThatHidesLaterOnes() throws IOException {
         double[] changes = {0, .09, .08, .62, .6, .59, .84, .81, .82, .83, .83, .84, .82, 1, 1.23, 1.24, 1.22, 1.46};
@@ -531,8 +527,11 @@ class GeneratedHistoryTest {
     }
 
     private Curve curve() throws IOException {
+        return curves().getFirst();
+    }
+
+    private List<Curve> curves() throws IOException {
         return ResultHistory.read(Files.write(folder.resolve("results.jsonl"), lines), MARGIN, any -> true)
-                .curves()
-                .getFirst();
+                .curves();
     }
 }

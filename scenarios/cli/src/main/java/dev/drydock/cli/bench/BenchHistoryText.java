@@ -78,6 +78,7 @@ record BenchHistoryText(BenchHistoryCurves history, TextStyle style, boolean wra
 
     static boolean hasTooFew(BenchHistoryCurves.Course course) {
         return course.curves().stream().anyMatch(Curve::unsettled)
+                || !course.main().isTime()
                 || (!course.hasSteps() && course.main().points().size() < 2 * Steps.SHORTEST);
     }
 
