@@ -182,7 +182,12 @@ final class PairMeasurement implements Measurement {
                 turn.wallNanos() / events,
                 turn.queuedNanos() / events,
                 turn.bytes(),
-                turn.counts());
+                turn.counts(),
+                turn.withFixtures(),
+                Map.of(),
+                turn.pageFaults(),
+                turn.threads(),
+                turn.bytesOfAllCalls());
     }
 
     /** Returns true if times can be compared: for the same work, or per event. */
