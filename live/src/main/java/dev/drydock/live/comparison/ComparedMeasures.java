@@ -73,7 +73,8 @@ final class ComparedMeasures {
     }
 
     /**
-     * Compares the time without a leader after each fault that both runs have, except where there always was a leader.
+     * Compares the time without a leader after each fault, except where there always was a leader, as long as all trials of both
+     * runs have the same faults.
      */
     List<Compared> faults() {
         List<List<AfterFault>> theirs = FaultTimes.of(simulated, simulated, endNanos);
@@ -83,7 +84,10 @@ final class ComparedMeasures {
         for (int i = 0; i < common; i++) {
             List<AfterFault> left = times(theirs, i);
             List<AfterFault> right = times(ours, i);
-            if (Stream.concat(left.stream(), right.stream()).anyMatch(each -> each.leaderlessNanos() > 0)) {
+            List<AfterFault> both = Stream.concat(left.stream(), right.stream()).toList();
+            if (both.stream().map(AfterFault::what).distinct().count() > 1) {
+                break;
+            } else if (both.stream().anyMatch(each -> each.leaderlessNanos() > 0)) {
                 String name = i + 1 + ". " + theirs.getFirst().get(i).what();
                 all.add(median(name, left, right));
             }

@@ -83,10 +83,8 @@ final class FaultTimes {
 
     /** A fault that finds its node still starting has no band, so later ones would be compared with the wrong fault. */
     private static boolean matches(FaultBand own, int number, List<FaultBand> twin) {
-        return number >= twin.size()
-                || (what(own).equals(what(twin.get(number)))
-                        && (number + 1 == twin.size()
-                                || own.fromNanos() < twin.get(number + 1).fromNanos()));
+        return number + 1 >= twin.size()
+                || own.fromNanos() < twin.get(number + 1).fromNanos();
     }
 
     private static List<AfterFault> of(TrialRecord trial, TrialRecord twin, long endNanos) {

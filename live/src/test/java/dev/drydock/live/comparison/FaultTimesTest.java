@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FaultTimesTest {
@@ -34,6 +35,18 @@ class FaultTimesTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"crash clock, 1", "clock crash, 0"})
+    void faultsAreComparedOnlyIfAllTrialsHaveTheSame(String ofSecondTrial, int compared) {
+        List<FaultBand> usual = bands(List.of("crash", "clock"), SECOND);
+        VariantRecord simulated = variant(usual, bands(List.of(ofSecondTrial.split(" ", -1)), SECOND));
+
+        assertThat(new ComparedMeasures(
+                                simulated, variant(usual), List.of(), Tolerances.DEFAULT, 0.95, false, 60 * SECOND)
+                        .faults())
+                .hasSize(compared);
+    }
+
     private static List<FaultBand> bands(List<String> kinds, long late) {
         return IntStream.range(0, kinds.size())
                 .mapToObj(
@@ -42,10 +55,28 @@ class FaultTimesTest {
     }
 
     private static VariantRecord variant(List<FaultBand> faults) {
-        List<TimelineEvent> timeline = List.of(new TimelineEvent(0, TimelineEvent.Kind.STARTED, "n1", 0, ""));
-        TrialRecord trial =
-                new TrialRecord(1, 1, "0", 1, 60 * SECOND, new TreeMap<>(), List.of(), timeline, faults, List.of());
-        return new VariantRecord(
-                new TreeMap<>(), "0", 1, List.of(), List.of(), List.of(), List.of(trial), new TreeMap<>());
+        return variant(faults, faults);
+    }
+
+    /** Returns two trials that lose their leader after a second. */
+    private static VariantRecord variant(List<FaultBand> first, List<FaultBand> second) {
+        List<TimelineEvent> timeline = List.of(
+                new TimelineEvent(0, TimelineEvent.Kind.STARTED, "n1", 0, ""),
+                new TimelineEvent(1, TimelineEvent.Kind.LEADER, "n1", 1, ""),
+                new TimelineEvent(SECOND, TimelineEvent.Kind.CRASHED, "n1", 0, ""));
+        List<TrialRecord> trials = IntStream.of(1, 2)
+                .mapToObj(seed -> new TrialRecord(
+                        seed,
+                        seed,
+                        "0",
+                        1,
+                        60 * SECOND,
+                        new TreeMap<>(),
+                        List.of(),
+                        timeline,
+                        seed == 1 ? first : second,
+                        List.of()))
+                .toList();
+        return new VariantRecord(new TreeMap<>(), "0", 2, List.of(), List.of(), List.of(), trials, new TreeMap<>());
     }
 }
