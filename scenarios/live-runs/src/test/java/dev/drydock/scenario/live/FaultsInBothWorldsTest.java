@@ -94,13 +94,14 @@ class FaultsInBothWorldsTest {
                 "isolate: n2",
                 "partition: [[n2]]",
                 "oneWay: { from: n2, to: others }",
+                "network: { slower: 60 }",
                 "network: { loss: 100% }"
             })
     void faultsInARowLeaveNoGap(String fault) throws Exception {
-        assertThat(changes("from: 100ms, every: 100ms, until: 400ms, for: 100ms, " + fault)
-                        .values())
+        assertThat(changes("from: 100ms, every: 100ms, until: 400ms, for: 100ms, " + fault))
                 .isNotEmpty()
-                .allMatch(values -> timesHealed(values) == 1);
+                .isEqualTo(changes("at: 100ms, for: 300ms, " + fault))
+                .isEqualTo(changes("at: 100ms, for: 100ms, " + fault + " }, { at: 200ms, for: 200ms, " + fault));
         assertThat(changes("from: 100ms, every: 100ms, until: 400ms, for: 99ms, " + fault)
                         .values())
                 .isNotEmpty()
@@ -111,14 +112,18 @@ class FaultsInBothWorldsTest {
         return Collections.frequency(values, values.getLast());
     }
 
-    @Test
-    void aPauseByRoleChoosesAmongAllNodes() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"ROLE", "ROLE, SPARE", "SPARE, ROLE"})
+    void aPauseByRoleChoosesAmongAllNodes(String faults) throws Exception {
+        String times = "from: 100ms, every: 100ms, until: 500ms, ";
         ClusterSpec spec = spec(
-                "nodes: { group: { protocol: raft, count: 1 } }",
-                "faults: [{ from: 100ms, every: 100ms, until: 500ms, for: 100ms, pause: any }]");
+                "nodes: { group: { protocol: raft, count: 2, spares: [n2] } }",
+                "faults: [%s]"
+                        .formatted(faults.replace("ROLE", "{ " + times + "for: 100ms, pause: any }")
+                                .replace("SPARE", "{ " + times + "for: 1ms, pause: n2 }")));
 
-        assertThat(simulated(spec)).hasSize(4);
-        assertThat(live(spec, SECOND / 200, EnumSet.of(What.PAUSED))).hasSize(4);
+        assertThat(simulated(spec)).filteredOn("pause n1"::equals).hasSize(4);
+        assertThat(live(spec, SECOND / 200, EnumSet.of(What.PAUSED))).hasSize(faults.contains("SPARE") ? 8 : 4);
     }
 
     private static Map<String, List<Object>> changes(String fault) throws Exception {

@@ -2,6 +2,7 @@ package dev.drydock.scenario.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drydock.engine.server.Condition;
 import dev.drydock.live.conduct.Conductor;
 import dev.drydock.live.conduct.RunResults;
 import dev.drydock.live.fleet.local.LocalFleet;
@@ -11,12 +12,16 @@ import dev.drydock.sim.Simulation;
 import dev.drydock.trial.TrialSpec;
 import dev.drydock.trial.Trials;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the server faults of a simulated trial with those of a live run of the same scenario and seed. */
 class ServerFaultsInBothWorldsTest {
@@ -78,6 +83,27 @@ class ServerFaultsInBothWorldsTest {
                     .hasSizeGreaterThan(10)
                     .isEqualTo(changes(spec, 0));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"drain", "crash", "pause", "slow", "blackHole"})
+    void aFaultThatMovesOnHitsOneServerAtATime(String kind) {
+        TrialSpec spec = LiveTrialPlans.spec(
+                "services: { api: { traffic: { arrivals: { poisson: 1/s } }, work: 1ms, balancer: { policy: random },"
+                        + " servers: { count: 2, faults: [{ at: 1s, every: 1s, for: 1s, " + kind
+                        + ": 1 of all }] } } }");
+        Map<Integer, Condition> now = new HashMap<>();
+        Simulation clock = new Simulation(1);
+
+        LiveTrialPlanTest.planned(spec).serverFaults().get("api").start(new LateWorld(clock, 10_000_000), changed -> {
+            now.putAll(changed);
+            assertThat(now.values())
+                    .filteredOn(each -> !each.equals(Condition.WELL))
+                    .hasSize(1);
+        });
+        clock.runUntil(END / 2);
+
+        assertThat(now).hasSize(2);
     }
 
     private static List<String> changes(TrialSpec spec, long lateNanos) {

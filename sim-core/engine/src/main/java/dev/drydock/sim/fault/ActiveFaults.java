@@ -6,8 +6,10 @@ import dev.drydock.record.Disruption;
 import dev.drydock.record.TraceEvent.What;
 import dev.drydock.sim.fault.NodeMeans.State;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -34,6 +36,9 @@ public final class ActiveFaults {
 
     /** The nodes that selectors have matched; null unless they are noted. */
     private List<List<NodeId>> selected;
+
+    /** The changes that are put off, by what they set; null unless one fault is replacing another. */
+    private Map<Object, Runnable> gathered;
 
     private static final class Damaged {
         private final NodeId node;
@@ -123,6 +128,23 @@ public final class ActiveFaults {
         };
     }
 
+    /** Runs an action that begins and ends faults. Slowdowns and links get only the net change, not both faults for a moment. */
+    void asOneChange(Runnable action) {
+        Map<Object, Runnable> changes = new LinkedHashMap<>();
+        gathered = changes;
+        action.run();
+        gathered = null;
+        changes.values().forEach(Runnable::run);
+    }
+
+    private void change(Object subject, Runnable change) {
+        if (gathered == null) {
+            change.run();
+        } else {
+            gathered.put(subject, change);
+        }
+    }
+
     /** Adds damage to nodes; each has the combined damage of all faults. Returns what undoes it. */
     Runnable damage(List<NodeId> nodes, Damage damage, double amount) {
         if (!damage.lasts()) {
@@ -132,11 +154,21 @@ public final class ActiveFaults {
         List<Damaged> added =
                 nodes.stream().map(node -> new Damaged(node, damage, amount)).toList();
         damages.addAll(added);
-        applyDamage(nodes, damage, node -> together(node, damage));
+        updateDamage(nodes, damage);
         return () -> {
             damages.removeAll(added);
-            applyDamage(nodes, damage, node -> together(node, damage));
+            updateDamage(nodes, damage);
         };
+    }
+
+    /** Other damage than slowdowns does not multiply, and what ends it relies on its being gone. */
+    private void updateDamage(List<NodeId> nodes, Damage damage) {
+        Runnable update = () -> applyDamage(nodes, damage, node -> together(node, damage));
+        if (damage == Damage.SLOW_PROCESSOR || damage == Damage.SLOW_DISK) {
+            change(List.of(damage, nodes), update);
+        } else {
+            update.run();
+        }
     }
 
     /** Slows nodes by a factor and reports that. Returns what undoes it. */
@@ -168,10 +200,10 @@ public final class ActiveFaults {
     /** Cuts the links that match, given as sender and receiver, and reports that. Returns what undoes it. */
     Runnable cut(String kind, String where, List<List<NodeId>> sides, BiPredicate<NodeId, NodeId> links) {
         cuts.add(links);
-        applyCuts();
+        change("cuts", this::applyCuts);
         return began(kind + " " + where, disruption(kind, sides), true, () -> {
             cuts.remove(links);
-            applyCuts();
+            change("cuts", this::applyCuts);
         });
     }
 
@@ -196,10 +228,10 @@ public final class ActiveFaults {
     /** Degrades the whole network. Returns what undoes it. */
     Runnable impair(Fault.Network worse) {
         impairments.add(worse);
-        applyImpairments();
+        change("network", this::applyImpairments);
         return () -> {
             impairments.remove(worse);
-            applyImpairments();
+            change("network", this::applyImpairments);
         };
     }
 

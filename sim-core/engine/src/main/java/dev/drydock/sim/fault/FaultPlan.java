@@ -53,7 +53,7 @@ public final class FaultPlan {
         this.world = world;
         this.group = group;
         this.faults = new ActiveFaults(group, observer);
-        this.healing = new Healing(world);
+        this.healing = new Healing(world, faults::asOneChange);
         if (watcher != null) {
             faults.takeSelected();
         }
@@ -122,13 +122,15 @@ public final class FaultPlan {
             }
         }
 
-        /** Only a repetition can be planned after an end at its time. Random faults depend on what is in effect. */
+        /** A single fault is planned before all ends, so its kind delays none. Random faults depend on what is in effect. */
         private Optional<Class<?>> seamlessKind() {
-            return spec instanceof FaultSpec.Repeated repeated
-                            && due < repeated.untilNanos().orElse(Long.MAX_VALUE)
-                            && !hidesItsVictims(repeated.fault())
-                    ? Optional.of(repeated.fault().getClass())
-                    : Optional.empty();
+            return switch (spec) {
+                case FaultSpec.Once once -> Optional.of(once.fault().getClass());
+                case FaultSpec.Repeated repeated
+                when due < repeated.untilNanos().orElse(Long.MAX_VALUE) && !hidesItsVictims(repeated.fault()) ->
+                    Optional.of(repeated.fault().getClass());
+                default -> Optional.empty();
+            };
         }
 
         /** A selector by role skips stopped nodes, so the fault before must end for it to choose among all. */

@@ -7,20 +7,23 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * Undoes faults when they are due to end, or all at once. A live fault may start late, and still lasts its whole time, unless
  * something is planned after its end: that first ends it, so that the order is that of a simulation.
  *
- * <p>A fault whose end meets the beginning of another of its kind ends just after that. In a gap, however short, a frozen process
- * would work off its backlog.
+ * <p>A fault whose end meets the beginning of another of its kind is replaced by that in one change. In a gap, however short, a
+ * frozen process would work off its backlog.
  */
 public final class Healing {
     private final World world;
     private final NavigableMap<Place, Open> open = new TreeMap<>(Place.ORDER);
 
-    /** The kinds of the faults that are planned to begin, and leave no gap. */
-    private final NavigableMap<Place, Class<?>> planned = new TreeMap<>(Place.ORDER);
+    private final Consumer<Runnable> asOneChange;
+
+    /** The faults that are to begin, with the kind that each replaces. */
+    private final NavigableMap<Place, Optional<Class<?>>> planned = new TreeMap<>(Place.ORDER);
 
     private long plans;
 
@@ -28,11 +31,21 @@ public final class Healing {
     record Place(long time, long number) {
         private static final Comparator<Place> ORDER =
                 Comparator.comparingLong(Place::time).thenComparingLong(Place::number);
+
+        /** Returns the place after all others of its time. */
+        Place last() {
+            return new Place(time, Long.MAX_VALUE);
+        }
     }
 
-    /** Starts with nothing to undo. */
-    public Healing(World world) {
+    /**
+     * Starts with nothing to undo.
+     *
+     * @param asOneChange runs an action that begins and ends faults, and applies only their net effect
+     */
+    public Healing(World world, Consumer<Runnable> asOneChange) {
         this.world = world;
+        this.asOneChange = asOneChange;
     }
 
     private final class Open implements Runnable {
@@ -54,9 +67,18 @@ public final class Healing {
         }
 
         void endUnlessFollowed() {
-            if (!planned.subMap(place, new Place(place.time(), Long.MAX_VALUE)).containsValue(kind)) {
+            if (!isFollowed()) {
                 end();
             }
+        }
+
+        private boolean isFollowed() {
+            for (Optional<Class<?>> next : planned.subMap(place, place.last()).values()) {
+                if (next.isEmpty() || next.get().equals(kind)) {
+                    return next.isPresent();
+                }
+            }
+            return false;
         }
 
         void end() {
@@ -73,16 +95,27 @@ public final class Healing {
      */
     Place plan(long time, Optional<Class<?>> kind) {
         Place place = new Place(time, plans++);
-        kind.ifPresent(known -> planned.put(place, known));
+        planned.put(place, kind);
         return place;
     }
 
     /** Begins a planned fault, and undoes those whose end was planned before it. */
     void begin(Place place, Runnable fault) {
         catchUp(place);
-        planned.remove(place);
-        fault.run();
-        catchUp(place);
+        Optional<Class<?>> kind = planned.remove(place);
+        Place next = planned.higherKey(place);
+        List<Open> replaced =
+                open.headMap(next != null && next.time() == place.time() ? next : place.last()).values().stream()
+                        .filter(each -> kind.equals(Optional.of(each.kind)))
+                        .toList();
+        if (replaced.isEmpty()) {
+            fault.run();
+        } else {
+            asOneChange.accept(() -> {
+                fault.run();
+                replaced.forEach(Open::end);
+            });
+        }
     }
 
     private void catchUp(Place place) {

@@ -113,6 +113,11 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> {
      */
     protected abstract Runnable begin(F fault, List<Integer> hit, String what);
 
+    /** Runs an action that begins and ends faults. Means that take time must get only the net effect. */
+    protected void asOneChange(Runnable action) {
+        action.run();
+    }
+
     /** Records an event of a victim. */
     protected final void note(TimelineEvent.Kind kind, String victim, String text) {
         if (timeline.size() < MOST_REPORTED) {
@@ -153,7 +158,7 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> {
         world = in;
         means = by;
         observer = listener;
-        healing = new Healing(world);
+        healing = new Healing(world, this::asOneChange);
         for (int i = 0; i < faults.size(); i++) {
             F fault = faults.get(i);
             RandomStream random = streams.get(i);

@@ -13,7 +13,9 @@ import dev.drydock.sim.service.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
@@ -27,6 +29,9 @@ public final class ServerFaults extends RecurringFaults<ServerFault, ServerMeans
     private final SortedMap<Integer, List<Trouble>> troubles = new TreeMap<>();
 
     private final SortedMap<Integer, Condition> conditions = new TreeMap<>();
+
+    /** The servers whose change is put off; null unless one fault is replacing another. */
+    private SortedSet<Integer> gathered;
 
     /**
      * Prepares the faults.
@@ -90,7 +95,20 @@ public final class ServerFaults extends RecurringFaults<ServerFault, ServerMeans
         };
     }
 
+    @Override
+    protected void asOneChange(Runnable action) {
+        SortedSet<Integer> servers = new TreeSet<>();
+        gathered = servers;
+        action.run();
+        gathered = null;
+        change(List.copyOf(servers));
+    }
+
     private void change(List<Integer> servers) {
+        if (gathered != null) {
+            gathered.addAll(servers);
+            return;
+        }
         SortedMap<Integer, Condition> changed = new TreeMap<>();
         for (int server : servers) {
             Condition before = conditions.getOrDefault(server, Condition.WELL);
