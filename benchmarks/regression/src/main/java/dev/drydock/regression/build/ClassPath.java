@@ -9,9 +9,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.jar.Attributes;
@@ -36,15 +37,9 @@ final class ClassPath {
      */
     static List<Path> of(Path file, String shown) {
         try {
-            if (Files.isDirectory(file)) {
-                return withOutside(inFolder(file, shown));
-            }
-            Path jar = file.toRealPath();
-            // Fails if it is no jar.
-            listed(jar);
-            Set<Path> jars = new LinkedHashSet<>(List.of(jar));
-            addListed(jar, Set.of(), jars);
-            return List.copyOf(jars);
+            return Files.isDirectory(file)
+                    ? new Walk().ofFolder(inFolder(file, shown))
+                    : new Walk().ofJar(file.toRealPath());
         } catch (IOException e) {
             throw new InputException("Cannot read " + shown + " as a jar: " + Reason.of(e));
         }
@@ -63,47 +58,54 @@ final class ClassPath {
         }
     }
 
-    /** Appends what the manifests of a folder's jars lead to. A jar of the folder replaces its {@link #originals}. */
-    private static List<Path> withOutside(List<Path> folder) throws IOException {
-        Set<String> names = new HashSet<>();
-        Set<Path> own = new LinkedHashSet<>();
-        for (Path jar : folder) {
-            names.add(jar.getFileName().toString());
-            own.add(real(jar));
-        }
-        Set<Path> reached = new LinkedHashSet<>(own);
-        own.forEach(jar -> addListed(jar, names, reached));
-        List<Path> all = new ArrayList<>(folder);
-        for (Path jar : reached) {
-            if (!own.contains(real(jar))) {
-                all.add(jar);
-            }
-        }
-        return all;
-    }
-
-    /** Java follows links before it resolves the entries of a manifest. */
-    private static Path real(Path jar) throws IOException {
-        return Files.exists(jar) ? jar.toRealPath() : jar;
-    }
-
     /** Returns the jar that was written last. */
     static Path newest(List<Path> jars) {
         return Collections.max(
                 jars, Comparator.comparingLong(jar -> jar.toFile().lastModified()));
     }
 
-    /**
-     * Adds the jars to which a manifest leads. Like Java, it ignores each entry that is no readable jar.
-     *
-     * @param replaced names of the jars whose {@link #originals} are not followed
-     */
-    private static void addListed(Path jar, Set<String> replaced, Set<Path> jars) {
-        List<String> originals = originals(jar, replaced);
-        for (String entry : readable(jar).orElse(List.of())) {
-            Path path = originals.contains(entry) ? null : beside(jar, entry);
-            if (path != null && Files.isRegularFile(path) && readable(path).isPresent() && jars.add(path)) {
-                addListed(path, replaced, jars);
+    /** Collects jars in Java's order: each is followed by those that its manifest lists. Like Java, it ignores unreadable ones. */
+    private static final class Walk {
+        private final Set<Path> seen = new HashSet<>();
+        private final List<Path> jars = new ArrayList<>();
+
+        /** The real paths of the jars of a folder, by their names there. */
+        private final Map<Path, Path> given = new HashMap<>();
+
+        /** Java follows the link to a given jar before it resolves the entries. */
+        List<Path> ofFolder(List<Path> folder) throws IOException {
+            for (Path jar : folder) {
+                given.put(jar.getFileName(), Files.exists(jar) ? jar.toRealPath() : jar);
+            }
+            for (Path jar : folder) {
+                jars.add(jar);
+                follow(given.get(jar.getFileName()), false);
+            }
+            return List.copyOf(jars);
+        }
+
+        List<Path> ofJar(Path jar) throws IOException {
+            // Fails if it is no jar.
+            listed(jar);
+            seen.add(jar);
+            jars.add(jar);
+            follow(jar, false);
+            return List.copyOf(jars);
+        }
+
+        /** @param original true if the jar lies where the build was made, so that the folder has copies of its namesakes */
+        private void follow(Path jar, boolean original) throws IOException {
+            for (String entry : readable(jar).orElse(List.of())) {
+                Path path = beside(jar, entry);
+                if (path == null || !Files.isRegularFile(path) || readable(path).isEmpty() || !seen.add(path)) {
+                    continue;
+                }
+                Path namesake = given.get(path.getFileName());
+                boolean outside = original || isAbsolute(entry);
+                if (namesake == null || !(outside || namesake.equals(path.toRealPath()))) {
+                    jars.add(path);
+                }
+                follow(path, outside);
             }
         }
     }

@@ -354,11 +354,7 @@ class BuildsTest {
 
         assertThat(again).isEqualTo(first);
         assertThat(first.name()).isEqualTo(given + "@" + checksum.substring(0, 8));
-        URL[] jars = new URL[first.classPath().size()];
-        for (int i = 0; i < jars.length; i++) {
-            jars[i] = first.classPath().get(i).toUri().toURL();
-        }
-        try (URLClassLoader loader = new URLClassLoader(jars, null)) {
+        try (URLClassLoader loader = loader(first)) {
             assertThat(loader.getResourceAsStream("size")).hasContent("then");
             assertThat(loader.getResource("added")).isNull();
         }
@@ -384,6 +380,39 @@ class BuildsTest {
         }
 
         assertThat(found).map(Path::toString).containsExactly("app/b.jar", "lib/l.jar", "other/b.jar");
+    }
+
+    /** The folder has a copy of core.jar, a link to lib-1.jar under another name, and a last jar that repeats a file. */
+    @Test
+    void aFolderLoadsWhatItsOriginalsLeadToAsItWas() throws Exception {
+        Repository.jar(file("abs/core.jar"), "Class-Path: dep.jar\n", "META-INF/MANIFEST.MF");
+        Repository.jar(file("abs/dep.jar"), "then", "dep", "twice");
+        Repository.jar(file("abs/lib-1.jar"), "then", "lib");
+        Repository.jar(
+                file("old/b.jar"),
+                "Class-Path: " + file("abs/lib-1.jar") + "\n  " + file("abs/core.jar") + "\n",
+                "META-INF/MANIFEST.MF");
+        Repository.jar(file("old/z.jar"), "hidden", "twice");
+        Files.copy(file("abs/core.jar"), file("old/core.jar"));
+        Files.createSymbolicLink(file("old/lib.jar"), file("abs/lib-1.jar"));
+        Build build = here().baseline("old").build().orElseThrow();
+
+        Repository.jar(file("abs/dep.jar"), "today", "dep", "twice");
+        Repository.jar(file("abs/lib-1.jar"), "today", "lib");
+
+        try (URLClassLoader loader = loader(build)) {
+            for (String name : List.of("dep", "lib", "twice")) {
+                assertThat(loader.getResourceAsStream(name)).as(name).hasContent("then");
+            }
+        }
+    }
+
+    private static URLClassLoader loader(Build build) throws IOException {
+        URL[] jars = new URL[build.classPath().size()];
+        for (int i = 0; i < jars.length; i++) {
+            jars[i] = build.classPath().get(i).toUri().toURL();
+        }
+        return new URLClassLoader(jars, null);
     }
 
     @Test
