@@ -30,7 +30,7 @@ final class CountSteps {
         double apart = Math.abs(after - before);
         return tolerance == 0
                 // Levels are products, which can have rounding errors.
-                ? apart > 1e-9 * Math.abs(before)
+                ? apart > 1e-12 * Math.abs(before)
                 : apart >= AllocatedBytes.LEAST && apart > tolerance * Math.min(before, after);
     }
 

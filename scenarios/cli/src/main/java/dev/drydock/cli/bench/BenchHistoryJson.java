@@ -50,7 +50,9 @@ public record BenchHistoryJson(
                 curve.reference());
     }
 
+    /** Rounds to six decimals, unless that would leave nothing. */
     private static double rounded(double value) {
-        return Math.rint(value * 1e6) / 1e6;
+        double rounded = Math.rint(value * 1e6) / 1e6;
+        return rounded == 0 ? value : rounded;
     }
 }
