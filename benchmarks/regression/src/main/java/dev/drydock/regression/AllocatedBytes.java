@@ -5,9 +5,6 @@ public final class AllocatedBytes {
     /** Name of this count. */
     public static final String NAME = "bytes";
 
-    /** Name of its mean in a counts file. */
-    public static final String MEAN_NAME = "meanBytes";
-
     /** Bytes per operation that the measurement itself may allocate. */
     public static final double LEAST = 1;
 

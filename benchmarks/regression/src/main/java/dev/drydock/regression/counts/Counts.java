@@ -26,7 +26,7 @@ import java.util.stream.DoubleStream;
 public record Counts(
         SortedMap<String, Double> exact, SortedSet<String> varying, OptionalDouble meanBytes, boolean withJmh) {
     /** Name of {@link #meanBytes} among the counts that have changed. */
-    public static final String MEAN_BYTES = AllocatedBytes.MEAN_NAME;
+    public static final String MEAN_BYTES = "meanBytes";
 
     /** The mean has changed if what it has besides the exact bytes has doubled, and grown by this many and this share. */
     static final double MIN_BYTES = 8;

@@ -121,7 +121,11 @@ public final class CountsCheck {
                 names.retainAll(before.changesSince(now, margin));
             }
         }
-        if (names.containsAll(List.of(AllocatedBytes.NAME, Counts.MEAN_BYTES)) && !now.hasMoreBurstsThan(before)) {
+        // A benchmark's own counter may have the name of the mean.
+        if (names.containsAll(List.of(AllocatedBytes.NAME, Counts.MEAN_BYTES))
+                && !before.exact().containsKey(Counts.MEAN_BYTES)
+                && !now.exact().containsKey(Counts.MEAN_BYTES)
+                && !now.hasMoreBurstsThan(before)) {
             names.remove(Counts.MEAN_BYTES);
         }
         if (!names.isEmpty()) {

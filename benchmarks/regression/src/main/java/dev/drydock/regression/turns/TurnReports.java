@@ -24,13 +24,9 @@ final class TurnReports {
         }
         Map<String, Double> counts = new TreeMap<>();
         for (int i = firstCount; i < words.size(); i += 2) {
-            // Allocated bytes are stored among the counts, so their names are taken.
+            // Allocated bytes are stored among the counts, so their name is taken.
             String name = words.get(i);
-            counts.put(
-                    name.equals(AllocatedBytes.NAME) || name.equals(AllocatedBytes.MEAN_NAME)
-                            ? "counted " + name
-                            : name,
-                    Double.valueOf(words.get(i + 1)));
+            counts.put(name.equals(AllocatedBytes.NAME) ? "counted " + name : name, Double.valueOf(words.get(i + 1)));
         }
         return new ProcessTurn(
                 side,

@@ -72,6 +72,20 @@ class CountsCheckTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"hits", "meanBytes"})
+    void aCounterOfAnyNameChangesBesideTheBytes(String name) {
+        for (OptionalDouble mean : List.of(OptionalDouble.empty(), OptionalDouble.of(16))) {
+            Counts before = new Counts(new TreeMap<>(Map.of("bytes", 16.0, name, 5.0)), new TreeSet<>(), mean);
+            List<ProcessTurn> turns = List.of(new ProcessTurn(0, false, 10, 1, 1, 160, Map.of(name, 6.0)));
+
+            CountFinding found = new CountsCheck(new AcceptedCounts(25, List.of(new Counted(STEP, before))), 25, false)
+                    .check(STEP, any -> turns, any -> List.of());
+
+            assertThat(((CountFinding.Changed) found).names()).contains("bytes", name);
+        }
+    }
+
     @Test
     void acceptingGuardsAsMuchAsANewFile() {
         Counts today =
