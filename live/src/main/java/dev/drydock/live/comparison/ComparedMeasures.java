@@ -79,24 +79,18 @@ final class ComparedMeasures {
     List<Compared> faults() {
         List<List<AfterFault>> theirs = FaultTimes.of(simulated, simulated, endNanos);
         List<List<AfterFault>> ours = FaultTimes.of(measured, simulated, endNanos);
-        int common = Math.min(fewest(theirs), fewest(ours));
+        List<List<AfterFault>> both =
+                Stream.concat(theirs.stream(), ours.stream()).toList();
         List<Compared> all = new ArrayList<>();
-        for (int i = 0; i < common; i++) {
+        for (int i = 0; !theirs.isEmpty() && !ours.isEmpty() && FaultTimes.isSame(both, i); i++) {
             List<AfterFault> left = times(theirs, i);
             List<AfterFault> right = times(ours, i);
-            List<AfterFault> both = Stream.concat(left.stream(), right.stream()).toList();
-            if (both.stream().map(AfterFault::what).distinct().count() > 1) {
-                break;
-            } else if (both.stream().anyMatch(each -> each.leaderlessNanos() > 0)) {
+            if (times(both, i).stream().anyMatch(each -> each.leaderlessNanos() > 0)) {
                 String name = i + 1 + ". " + theirs.getFirst().get(i).what();
                 all.add(median(name, left, right));
             }
         }
         return all;
-    }
-
-    private static int fewest(List<List<AfterFault>> trials) {
-        return trials.stream().mapToInt(List::size).min().orElse(0);
     }
 
     private static List<AfterFault> times(List<List<AfterFault>> trials, int fault) {

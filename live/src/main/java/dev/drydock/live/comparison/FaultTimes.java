@@ -9,6 +9,7 @@ import dev.drydock.record.course.LeaderGaps.Gap;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.stream.Stream;
 
 /** Times without a leader after each fault of a trial. Faults of different trials are matched by their order. */
@@ -25,7 +26,7 @@ final class FaultTimes {
      * @param leaderlessNanos total time without a leader until the next fault began
      * @param ended false if that time is a lower bound
      */
-    record AfterFault(String what, long leaderlessNanos, boolean ended) {}
+    record AfterFault(String what, long fromNanos, long leaderlessNanos, boolean ended) {}
 
     /**
      * Returns the faults of every trial with a recorded timeline, in order.
@@ -36,6 +37,24 @@ final class FaultTimes {
         return recorded(variant)
                 .map(trial -> of(trial, twin(trial, simulated), endNanos))
                 .toList();
+    }
+
+    /**
+     * Returns true if the fault of this number is the same in all trials: of one kind, and nearer to its earliest time than to the
+     * next fault of any trial. A fault that finds no node, or one that is still starting, is missing from its trial.
+     */
+    static boolean isSame(List<List<AfterFault>> trials, int number) {
+        if (trials.stream().anyMatch(faults -> faults.size() <= number)) {
+            return false;
+        }
+        List<AfterFault> all = trials.stream().map(faults -> faults.get(number)).toList();
+        LongSummaryStatistics times =
+                all.stream().mapToLong(AfterFault::fromNanos).summaryStatistics();
+        return all.stream().map(AfterFault::what).distinct().count() == 1
+                && trials.stream()
+                        .filter(faults -> faults.size() > number + 1)
+                        .allMatch(faults -> times.getMax() - times.getMin()
+                                < faults.get(number + 1).fromNanos() - times.getMax());
     }
 
     private static Stream<TrialRecord> recorded(VariantRecord variant) {
@@ -81,18 +100,11 @@ final class FaultTimes {
         return band.kind().split(" ", 2)[0];
     }
 
-    /** A fault that finds its node still starting has no band, so later ones would be compared with the wrong fault. */
-    private static boolean matches(FaultBand own, int number, List<FaultBand> twin) {
-        return number + 1 >= twin.size()
-                || own.fromNanos() < twin.get(number + 1).fromNanos();
-    }
-
     private static List<AfterFault> of(TrialRecord trial, TrialRecord twin, long endNanos) {
         List<FaultBand> first = beginnings(bands(trial), bands(twin));
-        List<FaultBand> planned = beginnings(bands(twin), bands(twin));
         List<Gap> gaps = gaps(trial, endNanos);
         List<AfterFault> faults = new ArrayList<>();
-        for (int i = 0; i < first.size() && matches(first.get(i), i, planned); i++) {
+        for (int i = 0; i < first.size(); i++) {
             long from = first.get(i).fromNanos();
             long until = i + 1 < first.size() ? first.get(i + 1).fromNanos() : Long.MAX_VALUE;
             List<Gap> own = gaps.stream()
@@ -100,6 +112,7 @@ final class FaultTimes {
                     .toList();
             faults.add(new AfterFault(
                     what(first.get(i)),
+                    from,
                     own.stream().mapToLong(Gap::nanos).sum(),
                     own.stream().allMatch(gap -> gap.untilNanos() < endNanos)));
         }
@@ -113,7 +126,7 @@ final class FaultTimes {
     static List<AfterFault> losses(VariantRecord variant, long endNanos) {
         return variant.trials().stream()
                 .flatMap(trial -> gaps(trial, endNanos).stream())
-                .map(gap -> new AfterFault("", gap.nanos(), gap.untilNanos() < endNanos))
+                .map(gap -> new AfterFault("", gap.fromNanos(), gap.nanos(), gap.untilNanos() < endNanos))
                 .toList();
     }
 

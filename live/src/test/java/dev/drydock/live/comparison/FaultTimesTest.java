@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,19 +20,26 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FaultTimesTest {
     @ParameterizedTest
     @ValueSource(strings = {"crash crash pause", "crash crash crash", "pause crash crash crash"})
-    void faultsAreMatchedOnlyUpToOneThatALiveTrialLacks(String kinds) {
+    void faultsAreMatchedOnlyUpToOneThatATrialLacks(String kinds) {
         List<String> planned = List.of(kinds.split(" ", -1));
-        VariantRecord simulated = variant(bands(planned, 0));
-
         for (int lacking = 0; lacking <= planned.size(); lacking++) {
-            List<FaultBand> live = new ArrayList<>(bands(planned, SECOND / 20));
-            if (lacking < planned.size()) {
-                live.remove(lacking);
-            }
+            for (List<Integer> trials : List.of(List.of(0), List.of(0, 1), List.of(2), List.of(2, 3))) {
+                List<List<FaultBand>> bands = new ArrayList<>();
+                for (int trial = 0; trial < 4; trial++) {
+                    bands.add(new ArrayList<>(bands(planned, trial < 2 ? 0 : SECOND / 5)));
+                    if (trials.contains(trial) && lacking < planned.size()) {
+                        bands.getLast().remove(lacking);
+                    }
+                }
+                VariantRecord simulated = variant(bands.get(0), bands.get(1));
+                List<List<FaultTimes.AfterFault>> all = Stream.of(simulated, variant(bands.get(2), bands.get(3)))
+                        .flatMap(run -> FaultTimes.of(run, simulated, 60 * SECOND).stream())
+                        .toList();
 
-            assertThat(FaultTimes.of(variant(live), simulated, 60 * SECOND).getFirst())
-                    .map(FaultTimes.AfterFault::what)
-                    .isEqualTo(planned.subList(0, lacking));
+                assertThat(IntStream.range(0, 9).takeWhile(number -> FaultTimes.isSame(all, number)))
+                        .as("fault %d is missing from trials %s", lacking, trials)
+                        .hasSize(lacking);
+            }
         }
     }
 
