@@ -14,10 +14,12 @@ import dev.drydock.sim.cluster.ClusterSpec;
 import dev.drydock.sim.cluster.Trial;
 import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.random.RandomStreams;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
@@ -106,6 +108,25 @@ class FaultsInBothWorldsTest {
                         .values())
                 .isNotEmpty()
                 .allMatch(values -> timesHealed(values) == 3);
+    }
+
+    /** Draws the order of two series, two single faults in a row, and a fault of another kind at their joint. */
+    @ParameterizedTest
+    @ValueSource(strings = {"pause", "slow", "slowDisk"})
+    void otherFaultsAtAJointChangeNothing(String kind) throws Exception {
+        String bystander = "at: 200ms, for: 50ms, network: { slower: 2 }";
+        Map<String, List<Object>> whole = changes("at: 100ms, for: 300ms, " + kind + ": all }, { " + bystander);
+        List<String> faults = new ArrayList<>(List.of(
+                "from: 100ms, every: 100ms, until: 400ms, for: 100ms, " + kind + ": n1",
+                "from: 100ms, every: 100ms, until: 400ms, for: 100ms, " + kind + ": n2",
+                "at: 100ms, for: 100ms, " + kind + ": n3",
+                "at: 200ms, for: 200ms, " + kind + ": n3",
+                bystander));
+        for (int seed = 0; seed < 8; seed++) {
+            Collections.shuffle(faults, new Random(seed));
+
+            assertThat(changes(String.join(" }, { ", faults))).as("%s", faults).isEqualTo(whole);
+        }
     }
 
     private static int timesHealed(List<Object> values) {

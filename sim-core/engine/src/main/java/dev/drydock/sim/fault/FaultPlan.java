@@ -1,6 +1,5 @@
 package dev.drydock.sim.fault;
 
-import dev.drydock.engine.Timer;
 import dev.drydock.engine.World;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.sim.random.Distribution;
@@ -87,11 +86,9 @@ public final class FaultPlan {
         private final int number;
         private final FaultSpec spec;
         private final RandomStream random;
-        private final Timer timer = world.timer(this::beginInOrder);
         /** Planned start of the next fault; a live run may be slightly late. */
         private long due;
 
-        private Healing.Place place;
         private FaultDraw draw;
         /** The nodes that a rolling restart has not reached yet; null before it starts. */
         private List<NodeId> left;
@@ -117,8 +114,7 @@ public final class FaultPlan {
         private void beginAt(long time) {
             due = time;
             if (time < duration) {
-                place = healing.plan(time, seamlessKind());
-                world.armAt(timer, time);
+                healing.plan(time, seamlessKind(), this::begin);
             }
         }
 
@@ -139,10 +135,6 @@ public final class FaultPlan {
                     && fault.selectors().stream()
                             .anyMatch(
                                     each -> !(each instanceof NodeSelector.Named || each instanceof NodeSelector.All));
-        }
-
-        private void beginInOrder() {
-            healing.begin(place, this::begin);
         }
 
         private void begin() {

@@ -10,10 +10,10 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Undoes faults when they are due to end, or all at once. A live fault may start late, and still lasts its whole time, unless
+ * Begins faults, and undoes them when they are due to end, or all at once. A live fault may start late, and still lasts its whole time, unless
  * something is planned after its end: that first ends it, so that the order is that of a simulation.
  *
- * <p>A fault whose end meets the beginning of another of its kind is replaced by that in one change. In a gap, however short, a
+ * <p>If faults of one kind end and begin at one instant, all that is one change. In a gap, however short, a
  * frozen process would work off its backlog.
  */
 public final class Healing {
@@ -22,13 +22,12 @@ public final class Healing {
 
     private final Consumer<Runnable> asOneChange;
 
-    /** The faults that are to begin, with the kind that each replaces. */
-    private final NavigableMap<Place, Optional<Class<?>>> planned = new TreeMap<>(Place.ORDER);
+    private final NavigableMap<Place, Planned> planned = new TreeMap<>(Place.ORDER);
 
     private long plans;
 
     /** A place in the planned order: a time, and among equal times the order of planning. */
-    record Place(long time, long number) {
+    private record Place(long time, long number) {
         private static final Comparator<Place> ORDER =
                 Comparator.comparingLong(Place::time).thenComparingLong(Place::number);
 
@@ -73,9 +72,9 @@ public final class Healing {
         }
 
         private boolean isFollowed() {
-            for (Optional<Class<?>> next : planned.subMap(place, place.last()).values()) {
-                if (next.isEmpty() || next.get().equals(kind)) {
-                    return next.isPresent();
+            for (Planned next : planned.subMap(place, place.last()).values()) {
+                if (next.kind.isEmpty() || next.kind.get().equals(kind)) {
+                    return next.kind.isPresent();
                 }
             }
             return false;
@@ -88,34 +87,54 @@ public final class Healing {
         }
     }
 
-    /**
-     * Returns the place of a fault that is to begin at a time.
-     *
-     * @param kind empty if the faults that end then must end first
-     */
-    Place plan(long time, Optional<Class<?>> kind) {
-        Place place = new Place(time, plans++);
-        planned.put(place, kind);
-        return place;
-    }
+    /** A fault that is to begin. */
+    private final class Planned implements Runnable {
+        private final Timer timer = world.timer(this);
+        private final Place place;
+        private final Optional<Class<?>> kind;
+        private final Runnable fault;
 
-    /** Begins a planned fault, and undoes those whose end was planned before it. */
-    void begin(Place place, Runnable fault) {
-        catchUp(place);
-        Optional<Class<?>> kind = planned.remove(place);
-        Place next = planned.higherKey(place);
-        List<Open> replaced =
-                open.headMap(next != null && next.time() == place.time() ? next : place.last()).values().stream()
-                        .filter(each -> kind.equals(Optional.of(each.kind)))
-                        .toList();
-        if (replaced.isEmpty()) {
-            fault.run();
-        } else {
+        Planned(Place place, Optional<Class<?>> kind, Runnable fault) {
+            this.place = place;
+            this.kind = kind;
+            this.fault = fault;
+        }
+
+        @Override
+        public void run() {
+            catchUp(place);
+            List<Open> replaced = open.headMap(place.last()).values().stream()
+                    .filter(each -> kind.equals(Optional.of(each.kind)))
+                    .toList();
+            if (replaced.isEmpty()) {
+                begin();
+                return;
+            }
+            List<Planned> together = planned.subMap(place, place.last()).values().stream()
+                    .filter(each -> each.kind.equals(kind))
+                    .toList();
             asOneChange.accept(() -> {
-                fault.run();
+                together.forEach(Planned::begin);
                 replaced.forEach(Open::end);
             });
         }
+
+        private void begin() {
+            timer.cancel();
+            planned.remove(place);
+            fault.run();
+        }
+    }
+
+    /**
+     * Begins a fault at a time.
+     *
+     * @param kind empty if it replaces none, so that the ends planned before it come first
+     */
+    void plan(long time, Optional<Class<?>> kind, Runnable fault) {
+        Planned next = new Planned(new Place(time, plans++), kind, fault);
+        planned.put(next.place, next);
+        world.armAt(next.timer, time);
     }
 
     private void catchUp(Place place) {

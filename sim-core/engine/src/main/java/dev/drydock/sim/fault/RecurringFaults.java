@@ -1,6 +1,5 @@
 package dev.drydock.sim.fault;
 
-import dev.drydock.engine.Timer;
 import dev.drydock.engine.World;
 import dev.drydock.record.Disruption;
 import dev.drydock.record.FaultBand;
@@ -177,15 +176,12 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> {
     private final class Series {
         private final F fault;
         private final RandomStream random;
-        private final Timer timer = world.timer(this::beginInOrder);
         private final FaultStart start = new FaultStart(end);
         /** When it is planned to happen first; 0 if that is random. */
         private final long atNanos;
 
         /** Planned start of the next occurrence; a live run may be late. */
         private long due;
-
-        private Healing.Place place;
 
         Series(F fault, RandomStream random, long due) {
             this.due = due;
@@ -195,12 +191,7 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> {
         }
 
         private void arm() {
-            place = healing.plan(due, Optional.of(kind(fault)));
-            world.armAt(timer, due);
-        }
-
-        private void beginInOrder() {
-            healing.begin(place, this::begin);
+            healing.plan(due, Optional.of(kind(fault)), this::begin);
         }
 
         private void begin() {
