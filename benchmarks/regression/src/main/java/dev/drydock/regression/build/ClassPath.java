@@ -20,6 +20,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 
@@ -27,6 +28,9 @@ import java.util.zip.Deflater;
 final class ClassPath {
     static final String JMH = "org/openjdk/jmh/Main.class";
     static final String DRYDOCK = "dev/drydock/cli/Drydock.class";
+
+    /** Java reads the entries of a manifest as URLs, which allow these. */
+    private static final Pattern NOT_IN_URIS = Pattern.compile("[\\[\\]{}|^`<>]");
 
     private ClassPath() {}
 
@@ -64,7 +68,7 @@ final class ClassPath {
                 jars, Comparator.comparingLong(jar -> jar.toFile().lastModified()));
     }
 
-    /** Collects jars in Java's order: each is followed by those that its manifest lists. Like Java, it ignores unreadable ones. */
+    /** Collects jars, each followed by the further ones that its manifest lists. Like Java, it ignores unreadable ones. */
     private static final class Walk {
         private final Set<Path> seen = new HashSet<>();
         private final List<Path> jars = new ArrayList<>();
@@ -181,7 +185,11 @@ final class ClassPath {
     /** Resolves an entry of a manifest; null if it is not a file. Java ignores such entries too. */
     private static Path beside(Path jar, String entry) {
         try {
-            URI uri = jar.toUri().resolve(entry);
+            URI uri = jar.toUri()
+                    .resolve(NOT_IN_URIS
+                            .matcher(entry)
+                            .replaceAll(found ->
+                                    "%%%02X".formatted((int) found.group().charAt(0))));
             return "file".equals(uri.getScheme()) ? Path.of(uri) : null;
         } catch (IllegalArgumentException e) {
             return null;

@@ -364,12 +364,12 @@ class BuildsTest {
     @ParameterizedTest
     @ValueSource(strings = {"v1/app", "v1/app/b.jar", "linked", "links", "links/b.jar"})
     void aBuildHasTheLibrariesThatJavaFinds(String given) throws Exception {
-        Repository.jar(file("v1/lib/l.jar"), "library", "l");
+        Repository.jar(file("v1/lib/l[1].jar"), "library", "l");
         Repository.jar(file("v1/other/b.jar"), "namesake", "n");
         Files.writeString(file("v1/lib/l.pom"), "<project/>");
         Repository.jar(
                 file("v1/app/b.jar"),
-                "Class-Path: ../lib/l.pom gone.jar ../lib/l.jar ../other/b.jar\n",
+                "Class-Path: ../lib/l.pom gone.jar ../lib/l[1].jar ../other/b.jar\n",
                 "META-INF/MANIFEST.MF");
         Files.createSymbolicLink(file("linked"), file("v1/app"));
         Files.createSymbolicLink(Files.createDirectories(file("links")).resolve("b.jar"), file("v1/app/b.jar"));
@@ -379,7 +379,7 @@ class BuildsTest {
             found.add(file("v1").toRealPath().relativize(jar.toRealPath()));
         }
 
-        assertThat(found).map(Path::toString).containsExactly("app/b.jar", "lib/l.jar", "other/b.jar");
+        assertThat(found).map(Path::toString).containsExactly("app/b.jar", "lib/l[1].jar", "other/b.jar");
     }
 
     /** The folder has a copy of core.jar, a link to lib-1.jar under another name, and a last jar that repeats a file. */
