@@ -2,11 +2,8 @@ package dev.drydock.regression.build;
 
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
-import dev.drydock.regression.AllocatedBytes;
 import dev.drydock.regression.Benchmark;
-import dev.drydock.regression.Build;
 import dev.drydock.regression.ComparedBenchmark;
-import dev.drydock.regression.ComparedBenchmark.Count;
 import dev.drydock.regression.build.BuildCache.Kept;
 import dev.drydock.regression.build.ProjectBuilds.Built;
 import dev.drydock.regression.history.ResultFile;
@@ -17,8 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -50,36 +45,9 @@ record SavedBaseline(String name, List<ComparedBenchmark> results) {
                 contents.results().stream().filter(skipped.negate()).toList();
         List<ComparedBenchmark> results = others.isEmpty() ? contents.results() : others;
         Map<Benchmark, ComparedBenchmark> last = new LinkedHashMap<>();
-        results.forEach(result -> last.merge(result.benchmark(), result, SavedBaseline::merged));
+        results.forEach(result -> last.merge(
+                result.benchmark(), result, (was, now) -> now.counts().isEmpty() ? was : now));
         return new SavedBaseline(results.getLast().newBuild(), List.copyOf(last.values()));
-    }
-
-    /** A result lacks the counters that its baseline lacked, so those of the same build are kept. Bytes depend on the JDK. */
-    private static ComparedBenchmark merged(ComparedBenchmark was, ComparedBenchmark now) {
-        if (now.counts().isEmpty()) {
-            return was;
-        }
-        SortedMap<String, Count> counts = new TreeMap<>();
-        if (Build.isSameName(was.newBuild(), now.newBuild())) {
-            counts.putAll(was.counts());
-            counts.remove(AllocatedBytes.NAME);
-        }
-        counts.putAll(now.counts());
-        return new ComparedBenchmark(
-                now.benchmark(),
-                now.verdict(),
-                now.time(),
-                now.otherClock(),
-                counts,
-                now.oldBuild(),
-                now.newBuild(),
-                now.seconds(),
-                now.at(),
-                now.machine(),
-                now.typical(),
-                now.parts(),
-                now.newFiles(),
-                now.untimedPairs());
     }
 
     /** Finds the build itself if it is still available: as a cached copy, an unchanged file, or a commit. */

@@ -85,7 +85,7 @@ final class CountMeasurement implements Measurement {
         remarks.addAll(counts.neverExact());
         // They are saved, so that the next comparison checks them.
         SortedMap<String, Count> all = counts.added();
-        all.keySet().forEach(name -> remarks.add(name + ": not checked, because it was not saved"));
+        all.keySet().forEach(name -> remarks.add(name + ": not checked, because the last saved result lacks it"));
         all.putAll(counts.all());
         if (!counts.all().containsKey(AllocatedBytes.NAME)) {
             remarks.add("bytes: not checked, because that needs both builds' counts on the same JDK");

@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -85,20 +84,6 @@ class SavedBaselineTest {
                 .extracting(result -> result.benchmark().name() + " "
                         + result.counts().get("events").after())
                 .containsExactly("Queue.add 3.0", "Queue.poll 2.0");
-    }
-
-    @Test
-    void aLaterResultHidesNoCounterOfTheSameBuild() throws Exception {
-        Path file = repository.folder().resolve("saved.jsonl");
-        for (String later : List.of("0000000", "1111111")) {
-            Files.deleteIfExists(file);
-            save("0000000", 5, "Queue.add");
-            Files.writeString(file, Files.readString(file).replace("events", "hits"));
-            save(later, 1, "Queue.add");
-
-            assertThat(saved().saved().getFirst().counts().keySet())
-                    .isEqualTo(later.equals("0000000") ? Set.of("events", "hits") : Set.of("events"));
-        }
     }
 
     @Test

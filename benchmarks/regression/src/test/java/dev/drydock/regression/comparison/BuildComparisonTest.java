@@ -800,7 +800,7 @@ class BuildComparisonTest {
         race.with("a", () -> List.of(new ProcessTurn(0, false, 50, 1, 1, 100, Map.of("events", 7.0, "misses", 50.0))));
 
         Compared first = sinceSaved(List.of(saved("a", 100, 7))).getFirst();
-        assertThat(first.reasons()).containsExactly("misses: not checked, because it was not saved");
+        assertThat(first.reasons()).containsExactly("misses: not checked, because the last saved result lacks it");
 
         race.with("a", () -> List.of(new ProcessTurn(0, false, 50, 1, 1, 100, Map.of("events", 7.0, "misses", 99.0))));
         assertThat(sinceSaved(List.of(first.result())).getFirst().changed()).containsOnlyKeys("misses");
