@@ -31,9 +31,7 @@ final class CountLevels implements Levels {
     private final List<Counted> counts = new ArrayList<>();
     private final Map<String, Level> levels = new HashMap<>();
     private final Map<String, List<Level>> scales = new LinkedHashMap<>();
-
-    /** By the older and the newer build of each result since the first with this count: whether any such result has it. */
-    private final Map<List<String>, Boolean> known = new HashMap<>();
+    private boolean hasGap;
 
     /**
      * A count on a scale.
@@ -93,13 +91,12 @@ final class CountLevels implements Levels {
     }
 
     /** Notes that a later result lacks this count, so that a change may be unknown. */
-    void addGap(String oldBuild, String newBuild) {
-        known.putIfAbsent(List.of(oldBuild, newBuild), false);
+    void addGap() {
+        hasGap = true;
     }
 
     /** Adds a result, which may rest on few pairs. */
     void add(String oldBuild, String newBuild, String at, int jdk, Count count, boolean few) {
-        known.put(List.of(oldBuild, newBuild), true);
         counts.add(new Counted(oldBuild, newBuild, at, jdk, count, few));
     }
 
@@ -120,8 +117,7 @@ final class CountLevels implements Levels {
                                 at -> scale.get(at).tolerance,
                                 at -> scale.get(at).baseline,
                                 (earlier, later, since) -> isAlike(scale.get(earlier), scale.get(later), since)),
-                        known.containsValue(false)
-                                || IntStream.range(1, scale.size()).anyMatch(at -> isUnsettled(scale, at))))
+                        hasGap || IntStream.range(1, scale.size()).anyMatch(at -> isUnsettled(scale, at))))
                 .toList();
     }
 

@@ -97,7 +97,7 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
                     timed.addUntimed(oldBuild, newBuild);
                 } else if (known instanceof CountLevels counted
                         && !result.counts().containsKey(counted.name())) {
-                    counted.addGap(oldBuild, newBuild);
+                    counted.addGap();
                 }
             });
             int jdk = ComparedBenchmark.jdk(result.machine()).orElse(0);

@@ -70,13 +70,6 @@ class GeneratedHistoryTest {
                 .filteredOn(curve -> curve.quantity().equals("bytes"))
                 .isNotEmpty()
                 .allMatch(curve -> curve.unsettled() && curve.steps().isEmpty());
-
-        for (int old = from; old < Math.min(12, until); old++) {
-            addBytes(old, old + 1, later, later, 25);
-        }
-        assertThat(curves())
-                .filteredOn(curve -> curve.quantity().equals("bytes"))
-                .noneMatch(Curve::unsettled);
     }
 
     @ParameterizedTest
