@@ -41,18 +41,19 @@ public record BenchHistoryJson(
                 benchmark.mode(),
                 benchmark.params(),
                 curve.quantity(),
-                step.before() == 0 ? OptionalDouble.empty() : OptionalDouble.of(rounded(step.change())),
+                step.before() == 0
+                        ? OptionalDouble.empty()
+                        : OptionalDouble.of(rounded(step.change(), BenchWords.decimals(0, step.change()))),
                 curve.since(step).build(),
                 curve.since(step).at(),
                 curve.before(step).build(),
-                rounded(step.before()),
-                rounded(step.after()),
+                rounded(step.before(), BenchWords.decimals(step.before(), step.after())),
+                rounded(step.after(), BenchWords.decimals(step.before(), step.after())),
                 curve.reference());
     }
 
-    /** Rounds to six decimals, unless that would leave nothing. */
-    private static double rounded(double value) {
-        double rounded = Math.rint(value * 1e6) / 1e6;
-        return rounded == 0 ? value : rounded;
+    private static double rounded(double value, int decimals) {
+        double scale = Math.pow(10, decimals);
+        return Math.rint(value * scale) / scale;
     }
 }

@@ -111,8 +111,14 @@ final class BenchWords {
     static String beside(double count, double other) {
         String usual = Quantities.count(count);
         return usual.equals(Quantities.count(other))
-                ? String.format(Locale.ROOT, "%,.6f", count).replaceFirst("\\.?0+$", "")
+                ? String.format(Locale.ROOT, "%,." + decimals(count, other) + "f", count)
+                        .replaceFirst("\\.?0+$", "")
                 : usual;
+    }
+
+    /** Returns six, or as many decimals as show two digits of the difference. */
+    static int decimals(double one, double other) {
+        return one == other ? 6 : Math.clamp(1 - (long) Math.floor(Math.log10(Math.abs(one - other))), 6, 15);
     }
 
     /**

@@ -62,6 +62,21 @@ public class BenchHistoryTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"0.0000006, 0.0000012", "0.00000002, 0.00000003", "5.0000001, 5.0000002"})
+    void differentCountsLookDifferent(String before, String after) throws Exception {
+        Files.writeString(file, """
+                {"benchmark":"A.a","verdict":"other work","old":"a","new":"b","counts":{"n":{"old":%s,"new":%s}}}
+                """.formatted(before, after));
+
+        print(List.of(), false);
+        print(List.of(), true);
+
+        assertThat(out.toString())
+                .contains(after + " n instead of " + before)
+                .contains("\"levelBefore\":" + Double.valueOf(before), "\"level\":" + Double.valueOf(after));
+    }
+
+    @ParameterizedTest
     @CsvSource({"0", "1", "2"})
     void theHeadingSpansAllCurves(int apart) throws Exception {
         List<String> lines = new ArrayList<>();
