@@ -85,7 +85,7 @@ final class FaultTimes {
         List<FaultBand> times = twin;
         int last = 0;
         for (int i = 0; i < own.size(); i++) {
-            if (i >= twin.size() || !what(own.get(i)).equals(what(twin.get(i)))) {
+            if (i >= twin.size() || !isTwinOf(own.get(i), twin.subList(i, twin.size()))) {
                 times = own;
             }
             if (i == 0 || times.get(i).fromNanos() - times.get(last).fromNanos() > TOGETHER_NANOS) {
@@ -94,6 +94,16 @@ final class FaultTimes {
             }
         }
         return first;
+    }
+
+    /** Returns true if a band is of the first one's kind, and began before the fault after that. */
+    private static boolean isTwinOf(FaultBand band, List<FaultBand> rest) {
+        long together = rest.getFirst().fromNanos() + TOGETHER_NANOS;
+        return what(band).equals(what(rest.getFirst()))
+                && rest.stream()
+                        .filter(later -> later.fromNanos() > together)
+                        .limit(1)
+                        .allMatch(later -> band.fromNanos() < later.fromNanos());
     }
 
     private static String what(FaultBand band) {

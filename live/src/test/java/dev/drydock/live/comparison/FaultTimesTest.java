@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -53,6 +54,16 @@ class FaultTimesTest {
                                 simulated, variant(usual), List.of(), Tolerances.DEFAULT, 0.95, false, 60 * SECOND)
                         .faults())
                 .hasSize(compared);
+    }
+
+    @Test
+    void aFaultThatMissesOneOfItsNodesDoesNotAbsorbTheNext() {
+        List<FaultBand> planned = new ArrayList<>(bands(List.of("crash", "crash", "crash"), 0));
+        VariantRecord live = variant(bands(List.of("crash", "crash", "crash"), SECOND / 20));
+        planned.add(planned.get(1));
+
+        assertThat(FaultTimes.of(live, variant(planned), 60 * SECOND).getFirst())
+                .hasSize(3);
     }
 
     private static List<FaultBand> bands(List<String> kinds, long late) {
