@@ -130,11 +130,23 @@ public final class ActiveFaults {
 
     /** Runs an action that begins and ends faults. Slowdowns and links get only the net change, not both faults for a moment. */
     void asOneChange(Runnable action) {
-        Map<Object, Runnable> changes = new LinkedHashMap<>();
-        gathered = changes;
+        gathered = new LinkedHashMap<>();
         action.run();
+        applyGathered();
         gathered = null;
-        changes.values().forEach(Runnable::run);
+    }
+
+    /** Thaws nodes. They act at once, so they must find the faults that have begun. */
+    void resume(List<NodeId> nodes) {
+        if (gathered != null && !nodes.isEmpty()) {
+            applyGathered();
+        }
+        group.resume(nodes);
+    }
+
+    private void applyGathered() {
+        gathered.values().forEach(Runnable::run);
+        gathered.clear();
     }
 
     private void change(Object subject, Runnable change) {

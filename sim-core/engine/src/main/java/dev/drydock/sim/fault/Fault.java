@@ -310,7 +310,7 @@ public sealed interface Fault {
             return () -> {
                 List<NodeId> thawed = faults.stops.set(nodes, Hold.FROZEN, reason, false);
                 faults.trace(What.HEAL, "resume", thawed);
-                faults.group().resume(thawed);
+                faults.resume(thawed);
             };
         }
     }

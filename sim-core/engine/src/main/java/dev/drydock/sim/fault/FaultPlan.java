@@ -157,10 +157,7 @@ public final class FaultPlan {
                         Optional<Fault> drawn = draw.next();
                         Optional<Runnable> undo = drawn.map(fault -> fault.begin(faults, random));
                         long end = endAfter(
-                                drawn.<Class<?>>map(Fault::getClass).orElse(Fault.class),
-                                Optional.of(many.lasting()),
-                                many.untilNanos(),
-                                undo.orElse(ActiveFaults.NOTHING));
+                                Optional.of(many.lasting()), many.untilNanos(), undo.orElse(ActiveFaults.NOTHING));
                         drawn.ifPresent(fault -> report(fault, end));
                         beginAt(due + many.every().sample(random));
                     }
@@ -172,7 +169,7 @@ public final class FaultPlan {
             int misses = faults.misses();
             Runnable undo = fault.begin(faults, random);
             coverage.began(number, world.now(), faults.misses() == misses);
-            report(fault, endAfter(fault.getClass(), lasting, latest, undo));
+            report(fault, endAfter(lasting, latest, undo));
             if (lasting.isEmpty() && latest == Long.MAX_VALUE && faults.misses() == misses && goesOn(fault)) {
                 endless = fault;
             }
@@ -194,13 +191,7 @@ public final class FaultPlan {
                 NodeSelector next = new NodeSelector.Named(List.of(group.name(left.getFirst())));
                 left = left.subList(1, left.size());
                 Fault crash = new Fault.Crash(next, false);
-                report(
-                        crash,
-                        endAfter(
-                                crash.getClass(),
-                                Optional.of(rolling.down()),
-                                Long.MAX_VALUE,
-                                crash.begin(faults, random)));
+                report(crash, endAfter(Optional.of(rolling.down()), Long.MAX_VALUE, crash.begin(faults, random)));
                 beginAt(due + rolling.every().sample(random));
             }
         }
@@ -212,12 +203,12 @@ public final class FaultPlan {
         }
 
         /** Undoes a fault after its duration, but at the latest at a given time, and returns when; never if neither is given. */
-        private long endAfter(Class<?> kind, Optional<Distribution> lasting, long latest, Runnable undo) {
+        private long endAfter(Optional<Distribution> lasting, long latest, Runnable undo) {
             long now = world.now();
             long end =
                     Math.min(latest, lasting.isPresent() ? now + lasting.get().sample(random) : latest);
             if (end < Long.MAX_VALUE) {
-                healing.after(Math.max(0, end - now), end == latest ? end : end - (now - due), kind, undo);
+                healing.after(Math.max(0, end - now), end == latest ? end : end - (now - due), seamlessKind(), undo);
             }
             return end;
         }

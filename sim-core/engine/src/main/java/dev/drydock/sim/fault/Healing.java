@@ -13,8 +13,8 @@ import java.util.function.Consumer;
  * Begins faults, and undoes them when they are due to end, or all at once. A live fault may start late, and still lasts its whole time, unless
  * something is planned after its end: that first ends it, so that the order is that of a simulation.
  *
- * <p>If faults of one kind end and begin at one instant, all that is one change. In a gap, however short, a
- * frozen process would work off its backlog.
+ * <p>An end waits for the faults of its kind that begin at the same instant: in a gap, however short, a frozen process would work
+ * off its backlog. The rest of such an instant keeps its order, and is applied as one change.
  */
 public final class Healing {
     private final World world;
@@ -51,9 +51,9 @@ public final class Healing {
         private final Runnable undo;
         private final Timer timer = world.timer(this);
         private final Place place;
-        private final Class<?> kind;
+        private final Optional<Class<?>> kind;
 
-        Open(Place place, Class<?> kind, Runnable undo) {
+        Open(Place place, Optional<Class<?>> kind, Runnable undo) {
             this.place = place;
             this.kind = kind;
             this.undo = undo;
@@ -72,12 +72,7 @@ public final class Healing {
         }
 
         private boolean isFollowed() {
-            for (Planned next : planned.subMap(place, place.last()).values()) {
-                if (next.kind.isEmpty() || next.kind.get().equals(kind)) {
-                    return next.kind.isPresent();
-                }
-            }
-            return false;
+            return planned.subMap(place, place.last()).values().stream().anyMatch(next -> next.replaces(this));
         }
 
         void end() {
@@ -103,20 +98,24 @@ public final class Healing {
         @Override
         public void run() {
             catchUp(place);
-            List<Open> replaced = open.headMap(place.last()).values().stream()
-                    .filter(each -> kind.equals(Optional.of(each.kind)))
-                    .toList();
-            if (replaced.isEmpty()) {
+            List<Open> ending = List.copyOf(open.headMap(place.last()).values());
+            if (ending.stream().noneMatch(this::replaces)) {
                 begin();
                 return;
             }
-            List<Planned> together = planned.subMap(place, place.last()).values().stream()
-                    .filter(each -> each.kind.equals(kind))
-                    .toList();
+            List<Planned> beginning =
+                    List.copyOf(planned.subMap(place, place.last()).values());
             asOneChange.accept(() -> {
-                together.forEach(Planned::begin);
-                replaced.forEach(Open::end);
+                for (Planned next : beginning) {
+                    catchUp(next.place);
+                    next.begin();
+                }
+                ending.stream().filter(each -> open.containsKey(each.place)).forEach(Open::end);
             });
+        }
+
+        boolean replaces(Open earlier) {
+            return kind.isPresent() && kind.equals(earlier.kind);
         }
 
         private void begin() {
@@ -129,7 +128,7 @@ public final class Healing {
     /**
      * Begins a fault at a time.
      *
-     * @param kind empty if it replaces none, so that the ends planned before it come first
+     * @param kind empty if it neither replaces a fault nor is replaced
      */
     void plan(long time, Optional<Class<?>> kind, Runnable fault) {
         Planned next = new Planned(new Place(time, plans++), kind, fault);
@@ -148,7 +147,7 @@ public final class Healing {
      *
      * @param due when it would end had it begun on time
      */
-    void after(long delayNanos, long due, Class<?> kind, Runnable undo) {
+    void after(long delayNanos, long due, Optional<Class<?>> kind, Runnable undo) {
         Open fault = new Open(new Place(due, plans++), kind, undo);
         open.put(fault.place, fault);
         fault.timer.arm(delayNanos);

@@ -204,7 +204,7 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> {
             inEffect++;
             fault.lasting()
                     .map(lasting -> lasting.sample(random))
-                    .ifPresent(lasting -> healing.after(lasting, due + lasting, kind(fault), () -> {
+                    .ifPresent(lasting -> healing.after(lasting, due + lasting, Optional.of(kind(fault)), () -> {
                         inEffect--;
                         occurrence.until = world.now();
                         occurrence.undo.run();
