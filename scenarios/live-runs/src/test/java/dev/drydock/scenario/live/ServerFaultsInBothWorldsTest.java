@@ -3,6 +3,7 @@ package dev.drydock.scenario.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.engine.server.Condition;
+import dev.drydock.engine.server.ServerMeans;
 import dev.drydock.live.conduct.Conductor;
 import dev.drydock.live.conduct.RunResults;
 import dev.drydock.live.fleet.local.LocalFleet;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -95,12 +97,22 @@ class ServerFaultsInBothWorldsTest {
         Map<Integer, Condition> now = new HashMap<>();
         Simulation clock = new Simulation(1);
 
-        LiveTrialPlanTest.planned(spec).serverFaults().get("api").start(new LateWorld(clock, 10_000_000), changed -> {
-            now.putAll(changed);
-            assertThat(now.values())
-                    .filteredOn(each -> !each.equals(Condition.WELL))
-                    .hasSize(1);
-        });
+        ServerMeans slow = new ServerMeans() {
+            @Override
+            public void change(SortedMap<Integer, Condition> changed) {
+                now.putAll(changed);
+                assertThat(now.values())
+                        .filteredOn(each -> !each.equals(Condition.WELL))
+                        .hasSize(1);
+            }
+
+            @Override
+            public boolean takesTime() {
+                return true;
+            }
+        };
+
+        LiveTrialPlanTest.planned(spec).serverFaults().get("api").start(new LateWorld(clock, 10_000_000), slow);
         clock.runUntil(END / 2);
 
         assertThat(now).hasSize(2);

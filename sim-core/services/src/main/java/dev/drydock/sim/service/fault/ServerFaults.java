@@ -97,6 +97,10 @@ public final class ServerFaults extends RecurringFaults<ServerFault, ServerMeans
 
     @Override
     protected void asOneChange(Runnable action) {
+        if (!means().takesTime()) {
+            action.run();
+            return;
+        }
         SortedSet<Integer> servers = new TreeSet<>();
         gathered = servers;
         action.run();
