@@ -10,6 +10,7 @@ import dev.drydock.stats.Steps.Step;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.stream.Collectors;
+import org.apache.commons.math3.util.FastMath;
 
 /** A step of a history as a line of JSON. */
 @Json(name = "step", value = "A build that changed a benchmark, one line of output each, with --history.")
@@ -53,7 +54,7 @@ public record BenchHistoryJson(
     }
 
     private static double rounded(double value, int decimals) {
-        double scale = Math.pow(10, decimals);
+        double scale = FastMath.pow(10, decimals);
         return Math.rint(value * scale) / scale;
     }
 }

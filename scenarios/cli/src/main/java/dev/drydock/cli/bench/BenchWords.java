@@ -7,6 +7,7 @@ import dev.drydock.regression.decision.DecisionRule;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.scenario.text.Visible;
 import java.util.Locale;
+import org.apache.commons.math3.util.FastMath;
 
 /** Wording of differences between two builds. */
 final class BenchWords {
@@ -118,7 +119,7 @@ final class BenchWords {
 
     /** Returns six, or as many decimals as show two digits of the difference. */
     static int decimals(double one, double other) {
-        return one == other ? 6 : Math.clamp(1 - (long) Math.floor(Math.log10(Math.abs(one - other))), 6, 15);
+        return one == other ? 6 : Math.clamp(1 - (long) Math.floor(FastMath.log10(Math.abs(one - other))), 6, 15);
     }
 
     /**
