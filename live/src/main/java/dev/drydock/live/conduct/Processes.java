@@ -328,9 +328,13 @@ final class Processes {
     }
 
     /**
-     * Applies an action to several processes in parallel, so that a fault affects all of its nodes at the same time.
+     * Applies an action to several processes in parallel, so that a fault affects all of its nodes at the same time. An
+     * interrupted caller does not wait, and so begins nothing more: a start would overtake the kill before it.
      */
     <T> void inParallel(Collection<T> processes, Consumer<T> action) {
+        if (Thread.currentThread().isInterrupted()) {
+            return;
+        }
         List<Thread> threads = processes.stream()
                 .map(each -> beside(() -> action.accept(each)))
                 .toList();
