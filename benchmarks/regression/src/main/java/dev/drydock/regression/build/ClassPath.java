@@ -101,7 +101,10 @@ final class ClassPath {
         private void follow(Path jar, boolean original) throws IOException {
             for (String entry : readable(jar).orElse(List.of())) {
                 Path path = beside(jar, entry);
-                if (path == null || !Files.isRegularFile(path) || readable(path).isEmpty() || !seen.add(path)) {
+                if (path == null
+                        || !Files.isRegularFile(path)
+                        || !seen.add(path)
+                        || readable(path).isEmpty()) {
                     continue;
                 }
                 Path namesake = given.get(path.getFileName());
