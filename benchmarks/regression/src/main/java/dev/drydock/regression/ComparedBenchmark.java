@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  * @param parts times besides the score by name: of the methods of a group, and of the tail of sampled times
  * @param newFiles the {@link BuildFiles#checksum} of the newer build; empty if it is unknown
  * @param untimedPairs the pairs, or forks of the newer build alone, behind a result without a time; otherwise, or if unknown, 0
+ * @param onlyNew the benchmark's counters that are exact in the newer build alone; they are for the next comparison
  */
 public record ComparedBenchmark(
         Benchmark benchmark,
@@ -38,12 +39,14 @@ public record ComparedBenchmark(
         Optional<Change> typical,
         SortedMap<String, Change> parts,
         String newFiles,
-        int untimedPairs) {
+        int untimedPairs,
+        SortedMap<String, Double> onlyNew) {
     private static final Pattern JDK = Pattern.compile("JDK (\\d{1,9})");
 
     public ComparedBenchmark {
         counts = Collections.unmodifiableSortedMap(new TreeMap<>(counts));
         parts = Collections.unmodifiableSortedMap(new TreeMap<>(parts));
+        onlyNew = Collections.unmodifiableSortedMap(new TreeMap<>(onlyNew));
     }
 
     /** Returns the major version of Java in the name of a machine. */

@@ -46,7 +46,9 @@ record SavedBaseline(String name, List<ComparedBenchmark> results) {
         List<ComparedBenchmark> results = others.isEmpty() ? contents.results() : others;
         Map<Benchmark, ComparedBenchmark> last = new LinkedHashMap<>();
         results.forEach(result -> last.merge(
-                result.benchmark(), result, (was, now) -> now.counts().isEmpty() ? was : now));
+                result.benchmark(),
+                result,
+                (was, now) -> now.counts().isEmpty() && now.onlyNew().isEmpty() ? was : now));
         return new SavedBaseline(results.getLast().newBuild(), List.copyOf(last.values()));
     }
 

@@ -9,7 +9,6 @@ import dev.drydock.regression.ComparedBenchmark.Count;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -27,7 +26,6 @@ public sealed interface BenchmarkOutcome {
      * @param reasons lines for the user that explain why it is slower or allocates more; often empty
      * @param pairSeconds duration of a pair that runs to its end
      * @param lacksCounts whether the bytes, or an exact count of the old build, could not be compared
-     * @param onlySaved names of the counts in the result that the old build lacks; they are for the next comparison
      */
     record Compared(
             ComparedBenchmark result,
@@ -36,31 +34,16 @@ public sealed interface BenchmarkOutcome {
             Optional<Change> refuted,
             List<String> reasons,
             double pairSeconds,
-            boolean lacksCounts,
-            Set<String> onlySaved)
+            boolean lacksCounts)
             implements BenchmarkOutcome {
         public Compared {
             changed = Collections.unmodifiableSortedMap(new TreeMap<>(changed));
             reasons = List.copyOf(reasons);
-            onlySaved = Set.copyOf(onlySaved);
-        }
-
-        /** Creates a result whose counts were all compared. */
-        public Compared(
-                ComparedBenchmark result,
-                SortedMap<String, Count> changed,
-                int pairs,
-                Optional<Change> refuted,
-                List<String> reasons,
-                double pairSeconds,
-                boolean lacksCounts) {
-            this(result, changed, pairs, refuted, reasons, pairSeconds, lacksCounts, Set.of());
         }
 
         /** Returns true if neither a time nor a count was compared. */
         public boolean isEmpty() {
-            return result.time().isEmpty()
-                    && onlySaved.containsAll(result.counts().keySet());
+            return result.time().isEmpty() && result.counts().isEmpty();
         }
 
         @Override
@@ -77,8 +60,7 @@ public sealed interface BenchmarkOutcome {
                     refuted,
                     Stream.concat(reasons.stream(), more.stream()).toList(),
                     pairSeconds,
-                    lacksCounts,
-                    onlySaved);
+                    lacksCounts);
         }
 
         /** Returns true if the new build does different work or allocates more. */

@@ -21,8 +21,13 @@ import java.util.stream.Stream;
  */
 public record ComparisonOrigin(String oldBuild, String newBuild, String machine, String newFiles) {
     /** Returns a result of this comparison that has no times. */
-    public ComparedBenchmark untimed(
-            Benchmark benchmark, BuildVerdict verdict, SortedMap<String, Count> counts, double seconds, int pairs) {
+    ComparedBenchmark untimed(
+            Benchmark benchmark,
+            BuildVerdict verdict,
+            SortedMap<String, Count> counts,
+            SortedMap<String, Double> onlyNew,
+            double seconds,
+            int pairs) {
         return new ComparedBenchmark(
                 benchmark,
                 verdict,
@@ -37,7 +42,13 @@ public record ComparisonOrigin(String oldBuild, String newBuild, String machine,
                 Optional.empty(),
                 new TreeMap<>(),
                 newFiles,
-                pairs);
+                pairs,
+                onlyNew);
+    }
+
+    /** Returns the result of a benchmark that was not measured. */
+    public ComparedBenchmark unmeasured(Benchmark benchmark) {
+        return untimed(benchmark, BuildVerdict.NOT_CHECKED, new TreeMap<>(), new TreeMap<>(), 0, 0);
     }
 
     /** Returns true if a result is known to come from another major version of Java. */

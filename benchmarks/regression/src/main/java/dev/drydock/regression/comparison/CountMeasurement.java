@@ -83,10 +83,7 @@ final class CountMeasurement implements Measurement {
         SortedMap<String, Count> changed = counts.changed();
         List<String> remarks = new ArrayList<>(counts.remarks());
         remarks.addAll(counts.neverExact());
-        // They are saved, so that the next comparison checks them.
-        SortedMap<String, Count> all = counts.added();
-        all.keySet().forEach(name -> remarks.add(name + ": not checked, because the last saved result lacks it"));
-        all.putAll(counts.all());
+        counts.added().forEach(name -> remarks.add(name + ": not checked, because the last saved result lacks it"));
         if (!counts.all().containsKey(AllocatedBytes.NAME)) {
             remarks.add("bytes: not checked, because that needs both builds' counts on the same JDK");
         }
@@ -107,7 +104,8 @@ final class CountMeasurement implements Measurement {
                                         ExactCounts.isDifferentWork(changed)
                                                 ? BuildVerdict.OTHER_WORK
                                                 : BuildVerdict.NOT_CHECKED,
-                                        all,
+                                        counts.all(),
+                                        counts.onlyNew(),
                                         times.seconds(),
                                         times.counted()),
                         changed,
@@ -115,7 +113,6 @@ final class CountMeasurement implements Measurement {
                         Optional.empty(),
                         remarks,
                         times.seconds() / times.counted(),
-                        !counts.remarks().isEmpty(),
-                        counts.added().keySet()));
+                        !counts.remarks().isEmpty()));
     }
 }

@@ -45,6 +45,7 @@ public final class ExactCounts {
 
     /** Takes the new build of a saved result as the old build. */
     void addSaved(ComparedBenchmark saved, ComparisonOrigin origin) {
+        saved.onlyNew().forEach((name, value) -> add(0, name, value));
         saved.counts().forEach((name, count) -> {
             if (!name.equals(AllocatedBytes.NAME)) {
                 add(0, name, count.after());
@@ -96,14 +97,17 @@ public final class ExactCounts {
         return isDifferentWork(changed) || changed.values().stream().anyMatch(count -> count.after() > count.before());
     }
 
-    /** Returns the exact counts besides the bytes that only the new build has, as unchanged. */
-    SortedMap<String, Count> added() {
-        SortedMap<String, Count> added = new TreeMap<>();
-        exact(1).filter(name -> !sides.get(0).containsKey(name)).forEach(name -> {
-            double value = sides.get(1).get(name).low();
-            added.put(name, new Count(value, value));
-        });
-        return added;
+    /** Returns the counts besides the bytes that are exact in the new build alone. */
+    SortedMap<String, Double> onlyNew() {
+        SortedMap<String, Double> only = new TreeMap<>();
+        exact(1).forEach(name -> only.put(name, sides.get(1).get(name).low()));
+        exact(0).forEach(only::remove);
+        return only;
+    }
+
+    /** Returns the names of the new build's exact counts that the old build lacks. */
+    Stream<String> added() {
+        return exact(1).filter(name -> !sides.get(0).containsKey(name));
     }
 
     /** Names the counts besides the bytes that were exact in the older build, but could not be compared. */

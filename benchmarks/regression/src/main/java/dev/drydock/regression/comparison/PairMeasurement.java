@@ -256,7 +256,8 @@ final class PairMeasurement implements Measurement {
                                 found.score().typical().filter(any -> isComparable()),
                                 otherWork ? new TreeMap<>() : found.parts(),
                                 origin.newFiles(),
-                                isComparable() ? 0 : times.counted()),
+                                isComparable() ? 0 : times.counted(),
+                                counts.onlyNew()),
                         counts.changed(),
                         Math.max(1, times.counted()),
                         suspected
@@ -282,7 +283,7 @@ final class PairMeasurement implements Measurement {
     private List<String> remarks(boolean unconfirmed) {
         List<String> remarks = new ArrayList<>(counts.remarks());
         remarks.addAll(counts.neverExact());
-        counts.added().keySet().forEach(name -> remarks.add(name + ": not checked, because the old build lacks it"));
+        counts.added().forEach(name -> remarks.add(name + ": not checked, because the old build lacks it"));
         if (times.counted() > 0 && !counts.all().containsKey(AllocatedBytes.NAME)) {
             remarks.add("bytes: not checked, because they could not be counted in both builds");
         }

@@ -101,6 +101,9 @@ public final class ResultJson {
             @Json(value = "Other exact counts of an operation.", omitEmpty = true)
             SortedMap<String, Sides> counts,
 
+            @Json(value = "Counts that are exact in the newer build alone.", omitEmpty = true)
+            SortedMap<String, Double> onlyNew,
+
             @Json("The older build.") String old,
 
             @Json(name = "new", value = "The newer build.") @JsonProperty("new")
@@ -206,6 +209,7 @@ public final class ResultJson {
                 Math.rint(result.seconds() * 10) / 10,
                 bytes,
                 counts.isEmpty() ? null : counts,
+                result.onlyNew().isEmpty() ? null : result.onlyNew(),
                 result.oldBuild(),
                 result.newBuild(),
                 result.at(),
@@ -286,7 +290,8 @@ public final class ResultJson {
                 Optional.ofNullable(line.typical).map(each -> change(each, line)),
                 parts,
                 orEmpty(line.newFiles),
-                time.isPresent() || line.pairs == null ? 0 : line.pairs);
+                time.isPresent() || line.pairs == null ? 0 : line.pairs,
+                orNone(line.onlyNew));
     }
 
     private static Change change(Other other, Line line) {

@@ -62,7 +62,8 @@ class SavedBaselineTest {
                     Optional.empty(),
                     new TreeMap<>(),
                     new BuildFiles(build).checksum(),
-                    0));
+                    0,
+                    new TreeMap<>()));
         }
     }
 

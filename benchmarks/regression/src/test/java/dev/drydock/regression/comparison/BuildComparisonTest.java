@@ -172,6 +172,51 @@ class BuildComparisonTest {
     }
 
     @Test
+    void aCountThatIsExactInTheNewBuildAloneIsCheckedNextTime() {
+        for (List<Map<String, Double>> old : List.of(
+                List.of(Map.<String, Double>of(), Map.<String, Double>of()),
+                List.of(Map.of("hits", 1.0), Map.of("hits", 2.0)))) {
+            ProcessTurn now = turn(1, Map.of("hits", 5.0));
+            race.with("a", () -> List.of(turn(0, old.getFirst()), now, turn(0, old.getLast()), now));
+            ComparedBenchmark saved = only().result();
+            assertThat(saved.counts()).containsOnlyKeys("bytes");
+
+            race.with("a", () -> List.of(turn(0, Map.of("hits", 6.0))));
+            assertThat(sinceSaved(List.of(saved)).getFirst().changed()).isEqualTo(Map.of("hits", new Count(5, 6)));
+        }
+    }
+
+    private static ProcessTurn turn(int side, Map<String, Double> counts) {
+        return new ProcessTurn(side, false, 50, 1000, 1000, 0, counts);
+    }
+
+    @Test
+    void severalThreadsAreComparedByWallTimeAlsoPerEvent() {
+        for (double events : new double[] {5, 10}) {
+            race.with(
+                    "a",
+                    () -> IntStream.range(0, 20)
+                            .mapToObj(i -> new ProcessTurn(
+                                    i % 2,
+                                    false,
+                                    50,
+                                    1000,
+                                    1000,
+                                    0,
+                                    0,
+                                    Map.of("events", i % 2 == 0 ? 5 : events),
+                                    false,
+                                    Map.of(),
+                                    0,
+                                    2,
+                                    0))
+                            .toList());
+
+            assertThat(only().result().time().orElseThrow().clock()).isEqualTo("wall");
+        }
+    }
+
+    @Test
     void aCountThatVanishedIsNamed() {
         ExactCounts counts = new ExactCounts(new Benchmark("a", "avgt", new TreeMap<>()));
         counts.add(0, "hits", 5);
@@ -820,7 +865,8 @@ class BuildComparisonTest {
             race.with("a", () -> List.of(new ProcessTurn(0, false, 50, 1, 1, Double.NaN, Map.of(name, 7.0))));
 
             Compared compared = sinceSaved(List.of(saved("a", 100, 7))).getFirst();
-            assertThat(compared.result().counts()).containsOnlyKeys(name);
+            assertThat(compared.result().counts().containsKey(name)).isEqualTo(name.equals("events"));
+            assertThat(compared.result().onlyNew().containsKey(name)).isEqualTo(name.equals("misses"));
             assertThat(compared.with(List.of("a reason")).isEmpty()).isEqualTo(name.equals("misses"));
         }
     }
@@ -857,6 +903,7 @@ class BuildComparisonTest {
                 Optional.empty(),
                 new TreeMap<>(),
                 "",
-                0);
+                0,
+                new TreeMap<>());
     }
 }

@@ -523,7 +523,8 @@ class GeneratedHistoryTest {
                 Optional.empty(),
                 new TreeMap<>(),
                 "",
-                0));
+                0,
+                new TreeMap<>()));
     }
 
     private Curve curve() throws IOException {

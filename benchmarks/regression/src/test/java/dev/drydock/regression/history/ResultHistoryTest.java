@@ -35,6 +35,17 @@ class ResultHistoryTest {
     private final List<String> lines = new ArrayList<>();
 
     @Test
+    void aChangeOfOneIsAStepInACountOfAnySize() throws Exception {
+        for (double size = 1; size < 1e11; size *= 100) {
+            lines.clear();
+            count("c0", "c1", "events", size, size);
+            count("c1", "c2", "events", size, size + 1);
+
+            assertThat(only(history()).steps()).as("at %s", size).hasSize(1);
+        }
+    }
+
+    @Test
     void theLastClearResultOfAComparisonCountsWhereverItIs() throws Exception {
         for (BuildVerdict first : List.of(BuildVerdict.UNCLEAR, BuildVerdict.NO_DIFFERENCE, BuildVerdict.SLOWER)) {
             for (int again = 8; again < 30; again += 7) {
@@ -674,7 +685,8 @@ class ResultHistoryTest {
                 Optional.empty(),
                 new TreeMap<>(parts),
                 "",
-                0)));
+                0,
+                new TreeMap<>())));
     }
 
     private Path write() throws IOException {

@@ -47,7 +47,8 @@ class ResultJsonTest {
                 Optional.empty(),
                 new TreeMap<>(),
                 "0a1b2c3d",
-                0);
+                0,
+                new TreeMap<>(Map.of("hits", 5.0)));
         assertThat(ResultJson.read(ResultJson.write(counted))).isEqualTo(counted);
     }
 
@@ -93,6 +94,7 @@ class ResultJsonTest {
                 Optional.empty(),
                 new TreeMap<>(),
                 "",
-                0);
+                0,
+                new TreeMap<>());
     }
 }

@@ -94,7 +94,8 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--jar",
             paramLabel = "JAR",
-            description = "Jar with the benchmarks to measure, or a folder of jars. By default, the jar is built"
+            description = "Jar with the benchmarks to measure, or a folder of jars, which are loaded in the order"
+                    + " of their names. By default, the jar is built"
                     + " from the current checkout.")
     private Path jar;
 

@@ -2,7 +2,6 @@ package dev.drydock.cli.bench;
 
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Exit;
-import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.comparison.BenchmarkOutcome;
 import dev.drydock.regression.comparison.BenchmarkOutcome.Broken;
@@ -14,7 +13,6 @@ import dev.drydock.regression.history.ResultJson;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Prints and saves the result of each benchmark as soon as it is known. */
@@ -54,8 +52,7 @@ final class BenchResults implements Consumer<BenchmarkOutcome> {
                 save(compared.result());
                 yield Optional.of(compared.result());
             }
-            case NotChecked unchecked ->
-                Optional.of(origin.untimed(unchecked.benchmark(), BuildVerdict.NOT_CHECKED, new TreeMap<>(), 0, 0));
+            case NotChecked unchecked -> Optional.of(origin.unmeasured(unchecked.benchmark()));
             case Broken broken -> Optional.empty();
         };
         if (json && result.isPresent()) {

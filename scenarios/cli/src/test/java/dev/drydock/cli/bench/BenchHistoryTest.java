@@ -226,6 +226,7 @@ public class BenchHistoryTest {
                 Optional.empty(),
                 new TreeMap<>(),
                 "",
-                0));
+                0,
+                new TreeMap<>()));
     }
 }

@@ -66,7 +66,8 @@ class BenchTextTest {
                 Optional.empty(),
                 new TreeMap<>(),
                 "",
-                0);
+                0,
+                new TreeMap<>());
     }
 
     private static Compared compared(Benchmark benchmark, Change time) {
@@ -116,7 +117,8 @@ class BenchTextTest {
                 Optional.empty(),
                 new TreeMap<>(Map.of(part, change(BuildVerdict.NOT_CHECKED, 0, 0, 0, 0, 0))),
                 "",
-                0);
+                0,
+                new TreeMap<>());
         List<BenchmarkOutcome> outcomes =
                 List.of(new Compared(result, NONE, 6, Optional.empty(), List.of(), 9.5, false));
         BenchLabels labels = new BenchLabels(List.of(result.benchmark()));
@@ -192,7 +194,8 @@ class BenchTextTest {
                         Optional.of(same).filter(any -> parts.isEmpty()),
                         new TreeMap<>(parts),
                         "",
-                        0),
+                        0,
+                        new TreeMap<>()),
                 NONE,
                 12,
                 Optional.empty(),
