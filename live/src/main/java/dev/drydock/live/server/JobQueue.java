@@ -217,6 +217,9 @@ final class JobQueue {
         if (job.isCost()) {
             probeCosts--;
         }
+        if (job.state == Job.State.WAITING || job.state == Job.State.HELD) {
+            job.waited = world.now() - job.arrived;
+        }
         job.state = Job.State.GONE;
         reportIfIdle();
     }

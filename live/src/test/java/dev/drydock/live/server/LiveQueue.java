@@ -109,6 +109,7 @@ final class LiveQueue implements ServerQueue, JobQueue.Listener {
     public void left(Job job, Ended ended) {
         jobs.remove(tags.get(job));
         diary.note(tags.get(job) + " " + ended + ", " + (station.condition().speaks() ? station.load() : null));
+        diary.note("wait of " + tags.get(job) + ": " + job.waited);
     }
 
     @Override

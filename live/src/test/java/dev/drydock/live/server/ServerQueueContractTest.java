@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Simulated and live servers follow the same rules: with the same sequence of events they start, answer and reject the
- * same requests at the same times, and report the same load. The live server runs in simulated time here.
+ * same requests at the same times, and report the same load and waits. The live server runs in simulated time here.
  */
 class ServerQueueContractTest {
     private static final long MILLI = 1_000_000;

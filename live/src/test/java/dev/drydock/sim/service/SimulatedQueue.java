@@ -78,7 +78,13 @@ public final class SimulatedQueue implements ServerQueue {
         RequestDraw demand = new RequestDraw();
         demand.work = work;
         demand.priority = priority;
-        service.entry().begin(demand, (of, ended, waited) -> {}, tag);
+        service.entry().begin(demand, this::done, tag);
+    }
+
+    private void done(int tag, Ended ended, long waited) {
+        if (ended != Ended.CANCELLED) {
+            diary.note("wait of " + tag + ": " + waited);
+        }
     }
 
     @Override

@@ -141,9 +141,7 @@ final class FaultEffects {
         for (Job job : all) {
             SimServer.met(job, Mishap.DROPPED);
             if (job.isAtServer()) {
-                long spent = server.spentOn(job);
                 server.exit(job);
-                job.waited = server.simulation.now() - job.arrived - spent;
             }
         }
         for (Job job : all) {

@@ -336,13 +336,15 @@ public abstract class SimServer extends Entity {
         throw new IllegalStateException("no core waits for other services here");
     }
 
-    /** Removes a job from the server. */
+    /** Removes a job from the server. All its time there without a core was waiting, however it leaves. */
     final void exit(Job job) {
         processor.ends(job);
         occupancy.exit(simulation.now());
         all.holds(number, job, -1);
+        long spent = spentOn(job);
+        job.waited = simulation.now() - job.arrived - spent;
         if (all.hasCaller) {
-            job.spent = spentOn(job);
+            job.spent = spent;
         }
         job.state = Job.AWAY;
         if (all.reportsJobs) {
