@@ -69,11 +69,6 @@ final class LiveServers implements ServerMeans {
     }
 
     @Override
-    public boolean takesTime() {
-        return true;
-    }
-
-    @Override
     public void change(SortedMap<Integer, Condition> changed) {
         readCounters.run();
         Map<Integer, Condition> previous = Map.copyOf(conditions);

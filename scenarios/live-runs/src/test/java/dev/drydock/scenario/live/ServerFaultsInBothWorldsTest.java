@@ -17,7 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -97,19 +96,11 @@ class ServerFaultsInBothWorldsTest {
         Map<Integer, Condition> now = new HashMap<>();
         Simulation clock = new Simulation(1);
 
-        ServerMeans slow = new ServerMeans() {
-            @Override
-            public void change(SortedMap<Integer, Condition> changed) {
-                now.putAll(changed);
-                assertThat(now.values())
-                        .filteredOn(each -> !each.equals(Condition.WELL))
-                        .hasSize(1);
-            }
-
-            @Override
-            public boolean takesTime() {
-                return true;
-            }
+        ServerMeans slow = changed -> {
+            now.putAll(changed);
+            assertThat(now.values())
+                    .filteredOn(each -> !each.equals(Condition.WELL))
+                    .hasSize(1);
         };
 
         LiveTrialPlanTest.planned(spec).serverFaults().get("api").start(new LateWorld(clock, 10_000_000), slow);
@@ -118,14 +109,17 @@ class ServerFaultsInBothWorldsTest {
         assertThat(now).hasSize(2);
     }
 
-    private static List<String> changes(TrialSpec spec, long lateNanos) {
-        List<String> changes = new ArrayList<>();
+    /** Returns the conditions that each instant leaves, by its second. */
+    private static Map<Long, String> changes(TrialSpec spec, long lateNanos) {
+        Map<Long, String> changes = new HashMap<>();
         Simulation clock = new Simulation(1);
         LiveTrialPlanTest.planned(spec)
                 .serverFaults()
                 .get("api")
-                .start(new LateWorld(clock, lateNanos), conditions -> changes.add(conditions.toString()));
-        clock.runUntil(END / 2 + 500_000_000);
+                .start(
+                        new LateWorld(clock, lateNanos),
+                        conditions -> changes.put(clock.now() / 1_000_000_000, conditions.toString()));
+        clock.runUntil(END - 500_000_000);
         return changes;
     }
 

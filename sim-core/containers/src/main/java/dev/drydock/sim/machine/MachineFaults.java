@@ -52,11 +52,6 @@ public final class MachineFaults extends RecurringFaults<MachineFault, Machines>
     }
 
     @Override
-    protected Class<?> kind(MachineFault fault) {
-        return fault.kind().getClass();
-    }
-
-    @Override
     protected String planned(MachineFault fault) {
         return "a machine's " + fault.kind().text();
     }

@@ -114,19 +114,15 @@ public final class FaultPlan {
         private void beginAt(long time) {
             due = time;
             if (time < duration) {
-                healing.plan(time, seamlessKind(), this::begin);
+                healing.plan(time, phase(), this::begin);
             }
         }
 
-        /** A single fault is planned before all ends, so its kind delays none. Random faults depend on what is in effect. */
-        private Optional<Class<?>> seamlessKind() {
-            return switch (spec) {
-                case FaultSpec.Once once -> Optional.of(once.fault().getClass());
-                case FaultSpec.Repeated repeated
-                when due < repeated.untilNanos().orElse(Long.MAX_VALUE) && !hidesItsVictims(repeated.fault()) ->
-                    Optional.of(repeated.fault().getClass());
-                default -> Optional.empty();
-            };
+        /** Random faults and rolling restarts depend on what is in effect. */
+        private Healing.Phase phase() {
+            boolean first = spec instanceof FaultSpec.Once
+                    || (spec instanceof FaultSpec.Repeated repeated && !hidesItsVictims(repeated.fault()));
+            return first ? Healing.Phase.BEGIN : Healing.Phase.BEGIN_LAST;
         }
 
         /** A selector by role skips stopped nodes, so the fault before must end for it to choose among all. */
@@ -157,7 +153,10 @@ public final class FaultPlan {
                         Optional<Fault> drawn = draw.next();
                         Optional<Runnable> undo = drawn.map(fault -> fault.begin(faults, random));
                         long end = endAfter(
-                                Optional.of(many.lasting()), many.untilNanos(), undo.orElse(ActiveFaults.NOTHING));
+                                drawn.filter(Fault.Pause.class::isInstance).isPresent(),
+                                Optional.of(many.lasting()),
+                                many.untilNanos(),
+                                undo.orElse(ActiveFaults.NOTHING));
                         drawn.ifPresent(fault -> report(fault, end));
                         beginAt(due + many.every().sample(random));
                     }
@@ -169,7 +168,7 @@ public final class FaultPlan {
             int misses = faults.misses();
             Runnable undo = fault.begin(faults, random);
             coverage.began(number, world.now(), faults.misses() == misses);
-            report(fault, endAfter(lasting, latest, undo));
+            report(fault, endAfter(fault instanceof Fault.Pause, lasting, latest, undo));
             if (lasting.isEmpty() && latest == Long.MAX_VALUE && faults.misses() == misses && goesOn(fault)) {
                 endless = fault;
             }
@@ -191,7 +190,9 @@ public final class FaultPlan {
                 NodeSelector next = new NodeSelector.Named(List.of(group.name(left.getFirst())));
                 left = left.subList(1, left.size());
                 Fault crash = new Fault.Crash(next, false);
-                report(crash, endAfter(Optional.of(rolling.down()), Long.MAX_VALUE, crash.begin(faults, random)));
+                report(
+                        crash,
+                        endAfter(false, Optional.of(rolling.down()), Long.MAX_VALUE, crash.begin(faults, random)));
                 beginAt(due + rolling.every().sample(random));
             }
         }
@@ -203,12 +204,12 @@ public final class FaultPlan {
         }
 
         /** Undoes a fault after its duration, but at the latest at a given time, and returns when; never if neither is given. */
-        private long endAfter(Optional<Distribution> lasting, long latest, Runnable undo) {
+        private long endAfter(boolean thaws, Optional<Distribution> lasting, long latest, Runnable undo) {
             long now = world.now();
             long end =
                     Math.min(latest, lasting.isPresent() ? now + lasting.get().sample(random) : latest);
             if (end < Long.MAX_VALUE) {
-                healing.after(Math.max(0, end - now), end == latest ? end : end - (now - due), seamlessKind(), undo);
+                healing.after(Math.max(0, end - now), end == latest ? end : end - (now - due), thaws, undo);
             }
             return end;
         }

@@ -5,36 +5,40 @@ import dev.drydock.engine.World;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Begins faults, and undoes them when they are due to end, or all at once. A live fault may start late, and still lasts its whole time, unless
- * something is planned after its end: that first ends it, so that the order is that of a simulation.
- *
- * <p>An end waits for the faults of its kind that begin at the same instant: in a gap, however short, a frozen process would work
- * off its backlog. The rest of such an instant keeps its order, and is applied as one change.
+ * Begins faults, and undoes them when they are due to end, or all at once. The steps of one instant follow their {@link Phase}s,
+ * however the faults are listed. A live fault may start late, and still lasts its whole time, unless a later step is due first.
  */
 public final class Healing {
     private final World world;
-    private final NavigableMap<Place, Open> open = new TreeMap<>(Place.ORDER);
-
     private final Consumer<Runnable> asOneChange;
-
-    private final NavigableMap<Place, Planned> planned = new TreeMap<>(Place.ORDER);
-
+    private final NavigableMap<Place, Step> steps = new TreeMap<>(Place.ORDER);
     private long plans;
+    private int open;
 
-    /** A place in the planned order: a time, and among equal times the order of planning. */
-    private record Place(long time, long number) {
-        private static final Comparator<Place> ORDER =
-                Comparator.comparingLong(Place::time).thenComparingLong(Place::number);
+    /** The order within an instant. */
+    enum Phase {
+        /** Faults begin before others end: in a gap, however short, a frozen process would work off its backlog. */
+        BEGIN,
+        END,
+        /** A process that thaws acts at once, so it must meet only the faults that go on. */
+        THAW,
+        /** Faults whose victims depend on the faults in effect. */
+        BEGIN_LAST;
 
-        /** Returns the place after all others of its time. */
-        Place last() {
-            return new Place(time, Long.MAX_VALUE);
+        boolean ends() {
+            return this == END || this == THAW;
         }
+    }
+
+    /** A place in the planned order. */
+    private record Place(long time, Phase phase, long number) {
+        private static final Comparator<Place> ORDER = Comparator.comparingLong(Place::time)
+                .thenComparing(Place::phase)
+                .thenComparingLong(Place::number);
     }
 
     /**
@@ -47,99 +51,51 @@ public final class Healing {
         this.asOneChange = asOneChange;
     }
 
-    private final class Open implements Runnable {
-        private final Runnable undo;
+    /** The beginning or the end of a fault. */
+    private final class Step implements Runnable {
         private final Timer timer = world.timer(this);
         private final Place place;
-        private final Optional<Class<?>> kind;
+        private final Runnable action;
 
-        Open(Place place, Optional<Class<?>> kind, Runnable undo) {
-            this.place = place;
-            this.kind = kind;
-            this.undo = undo;
+        Step(long time, Phase phase, Runnable action) {
+            this.place = new Place(time, phase, plans++);
+            this.action = action;
+            steps.put(place, this);
+            open += phase.ends() ? 1 : 0;
         }
 
         @Override
         public void run() {
-            catchUp(place);
-            endUnlessFollowed();
-        }
-
-        void endUnlessFollowed() {
-            if (!isFollowed()) {
-                end();
+            while (steps.containsKey(place)) {
+                takeFirst();
             }
         }
 
-        private boolean isFollowed() {
-            return planned.subMap(place, place.last()).values().stream().anyMatch(next -> next.replaces(this));
-        }
-
-        void end() {
+        void take() {
             timer.cancel();
-            open.remove(place);
-            undo.run();
+            steps.remove(place);
+            open -= place.phase().ends() ? 1 : 0;
+            action.run();
         }
     }
 
-    /** A fault that is to begin. */
-    private final class Planned implements Runnable {
-        private final Timer timer = world.timer(this);
-        private final Place place;
-        private final Optional<Class<?>> kind;
-        private final Runnable fault;
-
-        Planned(Place place, Optional<Class<?>> kind, Runnable fault) {
-            this.place = place;
-            this.kind = kind;
-            this.fault = fault;
-        }
-
-        @Override
-        public void run() {
-            catchUp(place);
-            List<Open> ending = List.copyOf(open.headMap(place.last()).values());
-            if (ending.stream().noneMatch(this::replaces)) {
-                begin();
+    /** Where steps take time, they are always late, and a fault that replaces another would overlap with it. */
+    private void takeFirst() {
+        Place first = steps.firstKey();
+        if (world.now() > first.time() && first.phase() == Phase.BEGIN) {
+            List<Step> instant = List.copyOf(
+                    steps.headMap(new Place(first.time(), Phase.BEGIN_LAST, 0)).values());
+            if (instant.getLast().place.phase().ends()) {
+                asOneChange.accept(() -> instant.forEach(Step::take));
                 return;
             }
-            List<Planned> beginning =
-                    List.copyOf(planned.subMap(place, place.last()).values());
-            asOneChange.accept(() -> {
-                for (Planned next : beginning) {
-                    catchUp(next.place);
-                    next.begin();
-                }
-                ending.stream().filter(each -> open.containsKey(each.place)).forEach(Open::end);
-            });
         }
-
-        boolean replaces(Open earlier) {
-            return kind.isPresent() && kind.equals(earlier.kind);
-        }
-
-        private void begin() {
-            timer.cancel();
-            planned.remove(place);
-            fault.run();
-        }
+        steps.get(first).take();
     }
 
-    /**
-     * Begins a fault at a time.
-     *
-     * @param kind empty if it neither replaces a fault nor is replaced
-     */
-    void plan(long time, Optional<Class<?>> kind, Runnable fault) {
-        Planned next = new Planned(new Place(time, plans++), kind, fault);
-        planned.put(next.place, next);
-        world.armAt(next.timer, time);
-    }
-
-    private void catchUp(Place place) {
-        if (open.lowerKey(place) != null) {
-            List.copyOf(open.headMap(place).values()).forEach(Open::endUnlessFollowed);
-        }
+    /** Begins a fault at a time. */
+    void plan(long time, Phase phase, Runnable fault) {
+        world.armAt(new Step(time, phase, fault).timer, time);
     }
 
     /**
@@ -147,22 +103,21 @@ public final class Healing {
      *
      * @param due when it would end had it begun on time
      */
-    void after(long delayNanos, long due, Optional<Class<?>> kind, Runnable undo) {
-        Open fault = new Open(new Place(due, plans++), kind, undo);
-        open.put(fault.place, fault);
-        fault.timer.arm(delayNanos);
+    void after(long delayNanos, long due, boolean thaws, Runnable undo) {
+        new Step(due, thaws ? Phase.THAW : Phase.END, undo).timer.arm(delayNanos);
     }
 
     /** Returns the number of faults that are still to be undone. */
     public int open() {
-        return open.size();
+        return open;
     }
 
     /** Undoes all remaining faults at once, in the order in which they started. */
     public void now() {
-        open.values().stream()
-                .sorted(Comparator.comparingLong(fault -> fault.place.number()))
+        steps.values().stream()
+                .filter(step -> step.place.phase().ends())
+                .sorted(Comparator.comparingLong(step -> step.place.number()))
                 .toList()
-                .forEach(Open::end);
+                .forEach(Step::take);
     }
 }

@@ -95,9 +95,9 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> {
 
     protected abstract Disruption disruption(F fault);
 
-    /** Returns the kind of a fault. Those of one kind leave no gap if one ends as the next begins. */
-    protected Class<?> kind(F fault) {
-        return fault.getClass();
+    /** Returns true if a fault freezes its victims. */
+    protected boolean freezes(F fault) {
+        return false;
     }
 
     /** Describes a fault that did not begin before the end of the run. */
@@ -112,7 +112,7 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> {
      */
     protected abstract Runnable begin(F fault, List<Integer> hit, String what);
 
-    /** Runs an action that begins and ends faults. Means that take time must get only the net effect. */
+    /** Runs an action that begins and ends faults in a live run, which must get only the net effect. */
     protected void asOneChange(Runnable action) {
         action.run();
     }
@@ -191,7 +191,7 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> {
         }
 
         private void arm() {
-            healing.plan(due, Optional.of(kind(fault)), this::begin);
+            healing.plan(due, Healing.Phase.BEGIN, this::begin);
         }
 
         private void begin() {
@@ -204,7 +204,7 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> {
             inEffect++;
             fault.lasting()
                     .map(lasting -> lasting.sample(random))
-                    .ifPresent(lasting -> healing.after(lasting, due + lasting, Optional.of(kind(fault)), () -> {
+                    .ifPresent(lasting -> healing.after(lasting, due + lasting, freezes(fault), () -> {
                         inEffect--;
                         occurrence.until = world.now();
                         occurrence.undo.run();

@@ -66,8 +66,8 @@ public final class ServerFaults extends RecurringFaults<ServerFault, ServerMeans
     }
 
     @Override
-    protected Class<?> kind(ServerFault fault) {
-        return fault.trouble().getClass();
+    protected boolean freezes(ServerFault fault) {
+        return Condition.of(List.of(fault.trouble())).paused();
     }
 
     @Override
@@ -97,10 +97,6 @@ public final class ServerFaults extends RecurringFaults<ServerFault, ServerMeans
 
     @Override
     protected void asOneChange(Runnable action) {
-        if (!means().takesTime()) {
-            action.run();
-            return;
-        }
         SortedSet<Integer> servers = new TreeSet<>();
         gathered = servers;
         action.run();
