@@ -22,7 +22,7 @@ final class FaultTimes {
     /**
      * One fault.
      *
-     * @param what the first word of its label, such as {@code crash}
+     * @param what its kind, such as {@code crash}
      * @param leaderlessNanos total time without a leader until the next fault began
      * @param ended false if that time is a lower bound
      */
@@ -73,6 +73,8 @@ final class FaultTimes {
     private static List<FaultBand> bands(TrialRecord trial) {
         return trial.faults().stream()
                 .filter(band -> !band.isOfOperator())
+                // A halt is what a fault causes, sooner or later.
+                .filter(band -> !band.disruption().hitsNodesBy(Disruption.HALT))
                 // Faults of servers cost no leader, and only live would they count apart from those of nodes.
                 .filter(band -> band.disruption().target() != Disruption.Target.SERVERS)
                 .sorted(Comparator.comparingLong(FaultBand::fromNanos))
@@ -107,7 +109,7 @@ final class FaultTimes {
     }
 
     private static String what(FaultBand band) {
-        return band.kind().split(" ", 2)[0];
+        return band.disruption().kind();
     }
 
     private static List<AfterFault> of(TrialRecord trial, TrialRecord twin, long endNanos) {

@@ -20,6 +20,8 @@ final class ManagedProcess {
     boolean ready;
     boolean halted;
     boolean paused;
+    /** True if it has been frozen in this life. */
+    boolean wasPaused;
     /** True if it is to be paused as soon as it is ready. */
     volatile boolean pauseIsDue;
 
@@ -41,6 +43,7 @@ final class ManagedProcess {
         ready = false;
         halted = false;
         paused = false;
+        wasPaused = false;
         role = null;
     }
 

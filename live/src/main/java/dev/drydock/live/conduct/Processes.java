@@ -81,7 +81,9 @@ final class Processes {
                 case READY -> {
                     process.ready = true;
                     LiveRecord.Kind kind = process.lives == 1 ? LiveRecord.Kind.START_TOGETHER : LiveRecord.Kind.START;
-                    starts.add(new LiveRecord.Sampled(kind, name, 1, List.of(event.nanos() - process.startedAt)));
+                    if (!process.wasPaused) {
+                        starts.add(new LiveRecord.Sampled(kind, name, 1, List.of(event.nanos() - process.startedAt)));
+                    }
                     notifyAll();
                 }
                 case ROLE -> process.role = event;
@@ -162,7 +164,7 @@ final class Processes {
         return process.ready;
     }
 
-    /** Returns the durations of all starts. */
+    /** Returns the durations of all starts that no pause interrupted. */
     synchronized List<LiveRecord.Sampled> starts() {
         return List.copyOf(starts);
     }
@@ -236,6 +238,7 @@ final class Processes {
         synchronized (this) {
             runs = process.up && !process.paused;
             process.paused |= runs;
+            process.wasPaused |= runs;
         }
         if (runs) {
             process.container.pause();

@@ -3,6 +3,7 @@ package dev.drydock.live.comparison;
 import static dev.drydock.live.comparison.Runs.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drydock.record.Disruption;
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TrialRecord;
@@ -64,6 +65,18 @@ class FaultTimesTest {
 
         assertThat(FaultTimes.of(live, variant(planned), 60 * SECOND).getFirst())
                 .hasSize(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, SECOND / 20, SECOND / 2})
+    void aHaltBelongsToTheFaultThatCausesIt(long delay) {
+        List<List<String>> node = List.of(List.of("n1"));
+        VariantRecord run = variant(List.of(
+                new FaultBand("full disk n1", SECOND - delay, 9 * SECOND, Disruption.ofNodes("full disk", node)),
+                new FaultBand("halt n1", SECOND, 9 * SECOND, Disruption.ofNodes(Disruption.HALT, node))));
+
+        assertThat(FaultTimes.of(run, run, 60 * SECOND).getFirst())
+                .containsExactly(new FaultTimes.AfterFault("full disk", SECOND - delay, 59 * SECOND, false));
     }
 
     private static List<FaultBand> bands(List<String> kinds, long late) {

@@ -68,6 +68,23 @@ class RestartTest {
 
     @Test
     @Tag("simulation")
+    void aStartThatIsFrozenIsNotMeasured() {
+        int before = processes.starts().size();
+        for (boolean frozen : List.of(true, false)) {
+            processes.startStopped(NODE);
+            if (frozen) {
+                processes.pause("n1");
+                processes.unpause("n1");
+            }
+            process.ready(System.nanoTime());
+
+            assertThat(processes.starts()).hasSize(frozen ? before : before + 1);
+            processes.kill("n1", "");
+        }
+    }
+
+    @Test
+    @Tag("simulation")
     void aSecondStartWaitsForItsOwnLife() throws Exception {
         processes.startStopped(NODE);
         long first = System.nanoTime();

@@ -406,8 +406,10 @@ class CalibrateTruthTest {
         assertThat(live.comparison().orElseThrow().variants().getFirst().measures())
                 .isEmpty();
         assertThat(compare(live, file("other", both), "{}").err()).isEmpty();
-        for (String owner : List.of("api.", "web.", "")) {
-            drydock("compare-live", live.folder().path(), "--tolerance", owner + "sojourn.p50=50%");
+        for (String written :
+                List.of("api.sojourn.p50", "web.sojourn.p50", "sojourn.p50", "web.latency.p50", "latency")) {
+            String owner = written.replaceFirst("(sojourn|latency).*", "");
+            drydock("compare-live", live.folder().path(), "--tolerance", written + "=50%");
             OfVariant variant = live.comparison().orElseThrow().variants().getFirst();
             assertThat(List.of("sojourn.p50", "web.sojourn.p50"))
                     .extracting(name -> variant.named(name).orElseThrow().tolerance())

@@ -62,7 +62,10 @@ import picocli.CommandLine.Spec;
             "Regenerates comparison.json and the report from the results that 'drydock live' saved."
                     + " You can use this command to try different tolerances."
         },
-        exitCodeList = {Exit.SUCCESS, "1:a measure is outside its tolerance, or the runs are not comparable"},
+        exitCodeList = {
+            Exit.SUCCESS,
+            "1:a measure is outside its tolerance, even on a busy machine, or the runs are not comparable"
+        },
         footer = {
             "  drydock compare-live runs/raft-leader-kill-live",
             "  # use a different tolerance",
@@ -177,9 +180,12 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
                 .map(MeasureSummary::measure));
         Set<String> known = names(Measures.all().stream());
         known.addAll(here);
+        Setup setup = Setup.of(measured);
         Tolerances all = Tolerances.DEFAULT;
         for (Map.Entry<String, String> each : tolerances.entrySet()) {
-            String name = Setup.of(measured).measure(each.getKey(), known::contains);
+            // Another kind of system may record a measure under the name that people use for one of this run.
+            Set<String> meant = here.contains(setup.measure(each.getKey(), here::contains)) ? here : known;
+            String name = setup.measure(each.getKey(), meant::contains);
             if (!known.contains(name)) {
                 throw new InputException("--tolerance: unknown measure '" + name + "'"
                         + (Nearest.question(name, known).isEmpty()
@@ -191,7 +197,7 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
             }
             try {
                 double share = Forms.LOAD.parse().apply(each.getValue());
-                boolean asWritten = name.equals(Measures.recorded(each.getKey(), known::contains));
+                boolean asWritten = name.equals(Measures.recorded(each.getKey(), meant::contains));
                 all = all.with(asWritten ? name : Tolerances.UNPREFIXED + name, share);
                 if (share >= 1 && !each.getValue().endsWith("%")) {
                     Console.warn(

@@ -380,13 +380,16 @@ public sealed interface Fault {
 
         @Override
         public Runnable hit(List<NodeId> nodes, ActiveFaults faults) {
+            // First, because a live node may halt at once.
+            Runnable over = faults.began("full disk", nodes, ActiveFaults.NOTHING);
             Runnable freed = faults.damage(nodes, Damage.FULL_DISK, 1);
-            return faults.began("full disk", nodes, () -> {
+            return () -> {
                 freed.run();
                 faults.stops.start(faults.matching(nodes, State.HALTED::equals).stream()
                         .filter(node -> faults.together(node, Damage.FULL_DISK) == 0)
                         .toList());
-            });
+                over.run();
+            };
         }
     }
 
