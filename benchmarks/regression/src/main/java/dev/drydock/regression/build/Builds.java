@@ -68,6 +68,20 @@ public final class Builds {
     }
 
     /**
+     * Returns the build for scenarios that are measured beside a build with JMH benchmarks. Unless that contains Drydock, the options
+     * that name it say nothing about the scenarios.
+     */
+    public Build beside(Build methods) {
+        try {
+            return ClassPath.contains(methods.classPath(), ClassPath.DRYDOCK)
+                    ? current()
+                    : new ScenarioBuilds(options, machine, kept).current();
+        } catch (IOException e) {
+            throw cannotKeep(e);
+        }
+    }
+
+    /**
      * Returns the build to compare with.
      *
      * @param words value of {@code --against}: a jar, a folder of jars, a commit, or a file written by {@code --save}
@@ -76,6 +90,11 @@ public final class Builds {
     public Baseline baseline(String words) {
         try {
             checkNamed();
+            options.plugins().stream()
+                    .skip(1)
+                    .forEach(shared -> options.notes()
+                            .accept("warning: both builds use today's " + shared
+                                    + ". To compare its versions, make it the first --plugin."));
             Path file = path(words);
             if (file == null || !Files.exists(file)) {
                 return Baseline.of(ofCommit(words));

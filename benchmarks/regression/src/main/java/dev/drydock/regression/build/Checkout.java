@@ -115,7 +115,12 @@ record Checkout(Path top, Git git) {
 
     /** Returns true for what comparisons leave in a checkout: results, their page, counts and logs. */
     private boolean isOutput(String name) {
-        return !isSource(name) && (name.endsWith(".log") || isSavedResults(name) || isCountsOrPage(top.resolve(name)));
+        return isResults(name) || (!isSource(name) && name.endsWith(".log"));
+    }
+
+    /** Returns true for output that may be committed. A log that git tracks is an input. */
+    private boolean isResults(String name) {
+        return isSavedResults(name) || (!isSource(name) && isCountsOrPage(top.resolve(name)));
     }
 
     private static boolean isCountsOrPage(Path file) {
@@ -171,7 +176,7 @@ record Checkout(Path top, Git git) {
         FileTime written = Files.getLastModifiedTime(jar);
         return around(jar.getParent())
                 .flatMap(checkout -> files.apply(checkout)
-                        .filter(name -> isNewer(checkout.top.resolve(name), written) && !checkout.isOutput(name))
+                        .filter(name -> isNewer(checkout.top.resolve(name), written) && !checkout.isResults(name))
                         .min(Comparator.comparing(name -> !isSource(name))));
     }
 

@@ -540,6 +540,36 @@ class BuildsTest {
         assertThat(versions(builds.baseline("main").build().orElseThrow())).containsExactly("app", "one");
     }
 
+    @Test
+    void otherOptionsLeaveThePluginsAsTheyAre() throws Exception {
+        Repository.jar(file("app.jar"), "app", ClassPath.DRYDOCK);
+        for (String name : List.of("methods", "first", "second", "old")) {
+            Repository.jar(file(name + ".jar"), name);
+        }
+        BuildHost machine =
+                new BuildHost(place.resolve("kept"), Optional.empty(), List.of(file("app.jar")), "", Optional.empty());
+        List<String> notes = new java.util.ArrayList<>();
+        List<Path> plugins = List.of(Path.of("first.jar"), Path.of("second.jar"));
+        Builds builds = new Builds(
+                new BuildOptions(
+                        repository.folder(),
+                        Optional.of(Path.of("methods.jar")),
+                        Optional.empty(),
+                        true,
+                        plugins,
+                        notes::add),
+                machine);
+
+        assertThat(versions(builds.beside(new Build("methods", List.of(file("methods.jar"))))))
+                .containsExactly("app", "first", "second");
+        assertThat(versions(builds.baseline("old.jar").build().orElseThrow())).containsExactly("app", "old", "second");
+        assertThat(notes)
+                .filteredOn(note -> note.contains("both builds use today's"))
+                .singleElement()
+                .asString()
+                .contains("second.jar");
+    }
+
     private static List<String> versions(Build build) throws IOException {
         List<String> versions = new java.util.ArrayList<>();
         for (Path jar : build.classPath()) {

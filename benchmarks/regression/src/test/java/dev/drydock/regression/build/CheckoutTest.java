@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -248,6 +249,20 @@ class CheckoutTest {
         assertThat(repository.notes())
                 .filteredOn(note -> note.contains("untracked files (" + name + ")"))
                 .hasSize(renamed ? 0 : 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"data/table.csv", "data/sample.log"})
+    void anyTrackedInputOutdatesAJar(String name) throws Exception {
+        writtenEarlier(name, "1,2");
+        repository.commit("one");
+        Path jar = repository.folder().resolve("bench.jar");
+        FileTime built = FileTime.from(Instant.now().plusSeconds(60));
+        Files.setLastModifiedTime(jar, built);
+        assertThat(Checkout.sourceNewerThan(jar)).isEmpty();
+
+        Files.setLastModifiedTime(repository.folder().resolve(name), FileTime.fromMillis(built.toMillis() + 60_000));
+        assertThat(Checkout.sourceNewerThan(jar)).contains(name);
     }
 
     private void writtenEarlier(String name, String text) throws IOException {

@@ -49,7 +49,9 @@ import picocli.CommandLine.Spec;
                     + " work as usual. Three flags have a different meaning when you compare builds. The -f"
                     + " flag sets the maximum number of JVM forks for each build (default: 40). The forks of the"
                     + " two builds take turns, and -i sets the number of turns (default: 100). The -r flag sets"
-                    + " the length of each turn (default: 20ms)."
+                    + " the length of each turn (default: 20ms).",
+            "",
+            "With scenarios, each --plugin must be a jar or a folder of jars. The baseline replaces only the first."
         },
         exitCodeList = {
             "0:performance is unchanged or has improved",
@@ -283,14 +285,7 @@ public final class BenchCommand implements Callable<Integer> {
         PrintWriter err = spec.commandLine().getErr();
         try (Interruption interruption = new Interruption(err, "Stopped; no counts were written.")) {
             BenchCountsText text = new BenchCountsText(spec.commandLine().getOut(), err, command);
-            return interruption.exitStatus(new BenchCounts(
-                            counts,
-                            accept,
-                            flags,
-                            scenario,
-                            scenarios -> builds(scenarios).current(),
-                            text)
-                    .run());
+            return interruption.exitStatus(new BenchCounts(counts, accept, flags, scenario, this::builds, text).run());
         }
     }
 
@@ -317,7 +312,7 @@ public final class BenchCommand implements Callable<Integer> {
                 Optional.ofNullable(jar),
                 Optional.ofNullable(build),
                 scenarios,
-                scenario.plugins(),
+                scenarios ? scenario.plugins() : List.of(),
                 this::note));
     }
 

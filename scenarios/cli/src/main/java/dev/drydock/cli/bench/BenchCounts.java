@@ -8,6 +8,7 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.Build;
 import dev.drydock.regression.ProcessTurn;
+import dev.drydock.regression.build.Builds;
 import dev.drydock.regression.counts.AcceptedCounts;
 import dev.drydock.regression.counts.CountFinding;
 import dev.drydock.regression.counts.Counted;
@@ -60,7 +61,7 @@ final class BenchCounts {
     private final boolean accept;
     private final BenchFlags flags;
     private final ScenarioOptions scenario;
-    private final Builds builds;
+    private final Function<Boolean, Builds> builds;
     private final BenchCountsText text;
     private final AcceptedCounts accepted;
     private final BenchSelection selection;
@@ -70,12 +71,6 @@ final class BenchCounts {
 
     private final List<CountFinding> findings = new ArrayList<>();
 
-    /** Provides the build to measure. */
-    interface Builds {
-        /** Returns a build with JMH benchmarks or, for scenarios, one with Drydock itself. */
-        Build current(boolean scenarios);
-    }
-
     /**
      * Reads the accepted counts.
      *
@@ -83,6 +78,7 @@ final class BenchCounts {
      * @param accept whether to write the measured counts to the file
      * @param flags JMH's part of the command line, with patterns and scenarios; without any of these, everything in the
      *     file is measured
+     * @param builds provides those for scenarios if given true, or else those with JMH benchmarks
      * @throws InputException if the file cannot be used
      */
     BenchCounts(
@@ -90,7 +86,7 @@ final class BenchCounts {
             boolean accept,
             BenchFlags flags,
             ScenarioOptions scenario,
-            Builds builds,
+            Function<Boolean, Builds> builds,
             BenchCountsText text) {
         this.file = file;
         this.accept = accept;
@@ -139,7 +135,7 @@ final class BenchCounts {
         List<MeasuredScenario> scenarios = scenarios();
         List<String> patterns = selection.patterns();
         boolean hasMethods = !patterns.isEmpty() || (flags.patterns().isEmpty() && !selection.isWholeFile());
-        Optional<Build> build = hasMethods ? Optional.of(builds.current(false)) : Optional.empty();
+        Optional<Build> build = hasMethods ? Optional.of(builds.apply(false).current()) : Optional.empty();
         BenchmarkJava java = build.map(
                         each -> BenchMachine.java(flags, List.of(each), wantedJdk(scenarios), text::note))
                 .orElseGet(BenchmarkJava::own);
@@ -149,7 +145,7 @@ final class BenchCounts {
             build.ifPresent(each -> selection
                     .removed(measureMethods(each, java, patterns, check, log))
                     .forEach(gone -> add(new CountFinding.Gone(gone.benchmark(), gone.counts()))));
-            measureScenarios(scenarios, check, log);
+            measureScenarios(scenarios, build, check, log);
         } finally {
             Files.deleteIfExists(log);
         }
@@ -257,15 +253,17 @@ final class BenchCounts {
         return scenarios;
     }
 
-    private void measureScenarios(List<MeasuredScenario> scenarios, CountsCheck check, Path log) {
+    private void measureScenarios(
+            List<MeasuredScenario> scenarios, Optional<Build> ofMethods, CountsCheck check, Path log) {
         if (scenarios.isEmpty()) {
             return;
         }
         text.labels(scenarios.stream().map(MeasuredScenario::benchmark).toList());
         List<String> java = Stream.concat(NOT_OPTIMIZED.stream(), flags.jvmArguments().stream())
                 .toList();
-        try (ScenarioRace race =
-                new ScenarioRace(List.of(builds.current(true)), scenarios, ONE_RUN, java, log, new Random())) {
+        Builds available = builds.apply(true);
+        Build build = ofMethods.map(available::beside).orElseGet(available::current);
+        try (ScenarioRace race = new ScenarioRace(List.of(build), scenarios, ONE_RUN, java, log, new Random())) {
             for (Benchmark benchmark : race.benchmarks()) {
                 add(check.check(benchmark, race::round));
             }

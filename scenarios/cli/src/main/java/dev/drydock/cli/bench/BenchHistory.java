@@ -35,6 +35,10 @@ record BenchHistory(Path file, List<String> patterns, double margin, boolean jso
         PrintWriter err = command.getErr();
         ResultHistory history = read();
         history.warning().map(Visible::of).ifPresent(sentence -> err.println("warning: " + sentence));
+        if (history.curves().isEmpty() && history.results() > 0) {
+            throw new InputException(Visible.of("a history needs results with times or counts, but those in " + file
+                    + " have none: save a comparison of two builds"));
+        }
         if (history.curves().isEmpty()) {
             throw new InputException(Visible.of(
                     patterns.isEmpty()

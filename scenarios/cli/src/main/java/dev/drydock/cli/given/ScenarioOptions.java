@@ -11,6 +11,7 @@ import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.scenario.text.Setting;
 import dev.drydock.scenario.text.YamlPrinter;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -106,7 +107,8 @@ public final class ScenarioOptions {
         other.plugins = plugins;
         other.allowsPrograms = allowsPrograms;
         changedKeys.forEach((key, value) -> {
-            if (key.equals("model")) {
+            // --set model=FILE has this key too, but its path starts at the scenario.
+            if (key.equals("model") && new File(value).exists()) {
                 other.model = Path.of(value);
             } else {
                 other.settings.add(key + "=" + value);

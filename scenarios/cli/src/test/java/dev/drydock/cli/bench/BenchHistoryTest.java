@@ -147,6 +147,8 @@ public class BenchHistoryTest {
         assertThatThrownBy(() -> print(List.of("("), false)).hasMessageContaining("must be a regular expression");
         Files.writeString(file, "");
         assertThatThrownBy(() -> print(List.of(), false)).hasMessageContaining("has no results yet");
+        Files.writeString(file, "{\"benchmark\":\"a\",\"verdict\":\"not checked\",\"old\":\"1\",\"new\":\"2\"}");
+        assertThatThrownBy(() -> print(List.of(), false)).hasMessageContaining("needs results with times or counts");
         Files.delete(file);
         assertThatThrownBy(() -> print(List.of(), false)).hasMessageContaining("no such file");
     }

@@ -25,6 +25,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 @Tag("process")
 class ScenarioBenchmarksTest {
@@ -51,6 +52,21 @@ class ScenarioBenchmarksTest {
         ScenarioPlan plan = new ScenarioPlan(1, 2, Duration.ZERO, Duration.ofMinutes(5), Duration.ofMinutes(5));
         List<String> java = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m");
         return new ScenarioRace(builds, List.of(scenario), plan, java, folder.resolve("log"), new Random(1));
+    }
+
+    @Test
+    void aBenchmarksParametersFindItsModelAgain() throws Exception {
+        Path file = Files.writeString(folder.resolve("demanding.yaml"), DEMANDING);
+        Path model = Files.writeString(folder.resolve("model.yaml"), "network: { latency: 1ms }");
+        for (String option : List.of("--set=model=model.yaml", "--model=" + model)) {
+            ScenarioOptions given = CommandLine.populateCommand(new ScenarioOptions(), option);
+            MeasuredScenario first = ScenarioBenchmarks.of(file.toString(), given);
+
+            assertThat(ScenarioBenchmarks.of(
+                            file.toString(),
+                            new ScenarioOptions().with(first.benchmark().params())))
+                    .isEqualTo(first);
+        }
     }
 
     @Test
