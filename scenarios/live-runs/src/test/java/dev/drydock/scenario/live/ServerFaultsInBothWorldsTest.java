@@ -14,10 +14,13 @@ import dev.drydock.trial.TrialSpec;
 import dev.drydock.trial.Trials;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -71,18 +74,28 @@ class ServerFaultsInBothWorldsTest {
     void latenessChangesNoOrder() {
         for (int seed = 0; seed < 100; seed++) {
             Random random = new Random(seed);
+            Set<Long> ends = new HashSet<>();
             String faults = Stream.of("drain", "crash", "pause", "slow")
-                    .map(kind -> "{ at: %ds, every: %ds, for: %ds, %s: s1 }"
-                            .formatted(random.nextInt(4), 1 + random.nextInt(3), 1 + random.nextInt(3), kind))
+                    .map(kind -> {
+                        long at = random.nextInt(4);
+                        int every = 1 + random.nextInt(3);
+                        int lasting = 1 + random.nextInt(3);
+                        LongStream.range(0, 20).forEach(turn -> ends.add(at + turn * every + lasting));
+                        return "{ at: %ds, every: %ds, for: %ds, %s: s1 }".formatted(at, every, lasting, kind);
+                    })
                     .collect(Collectors.joining(", "));
             TrialSpec spec = LiveTrialPlans.spec(
                     "services: { api: { traffic: { arrivals: { poisson: 1/s } }, work: 1ms, balancer: { policy: random },"
                             + " servers: { faults: [" + faults + "] } } }");
 
-            assertThat(changes(spec, 10_000_000))
-                    .as(faults)
-                    .hasSizeGreaterThan(10)
-                    .isEqualTo(changes(spec, 0));
+            Map<Long, List<String>> late = changes(spec, 10_000_000);
+            Map<Long, List<String>> punctual = changes(spec, 0);
+
+            assertThat(late).as(faults).hasSizeGreaterThan(10).containsOnlyKeys(punctual.keySet());
+            // A process that starts again must not meet a fault that ends in the same instant.
+            punctual.forEach((second, steps) -> assertThat(late.get(second))
+                    .as("second %d of %s", second, faults)
+                    .isEqualTo(ends.contains(second) ? List.of(steps.getLast()) : steps));
         }
     }
 
@@ -109,16 +122,17 @@ class ServerFaultsInBothWorldsTest {
         assertThat(now).hasSize(2);
     }
 
-    /** Returns the conditions that each instant leaves, by its second. */
-    private static Map<Long, String> changes(TrialSpec spec, long lateNanos) {
-        Map<Long, String> changes = new HashMap<>();
+    /** Returns the changes of each instant, by its second. */
+    private static Map<Long, List<String>> changes(TrialSpec spec, long lateNanos) {
+        Map<Long, List<String>> changes = new HashMap<>();
         Simulation clock = new Simulation(1);
         LiveTrialPlanTest.planned(spec)
                 .serverFaults()
                 .get("api")
                 .start(
                         new LateWorld(clock, lateNanos),
-                        conditions -> changes.put(clock.now() / 1_000_000_000, conditions.toString()));
+                        conditions -> changes.computeIfAbsent(clock.now() / 1_000_000_000, any -> new ArrayList<>())
+                                .add(conditions.toString()));
         clock.runUntil(END - 500_000_000);
         return changes;
     }

@@ -79,13 +79,13 @@ public final class Healing {
         }
     }
 
-    /** Where steps take time, they are always late, and a fault that replaces another would overlap with it. */
+    /** Where steps take time, they are always late, and the states between the steps of one instant would last a while. */
     private void takeFirst() {
         Place first = steps.firstKey();
-        if (world.now() > first.time() && first.phase() == Phase.BEGIN) {
+        if (world.now() > first.time() && first.phase() != Phase.BEGIN_LAST) {
             List<Step> instant = List.copyOf(
                     steps.headMap(new Place(first.time(), Phase.BEGIN_LAST, 0)).values());
-            if (instant.getLast().place.phase().ends()) {
+            if (instant.size() > 1 && instant.getLast().place.phase().ends()) {
                 asOneChange.accept(() -> instant.forEach(Step::take));
                 return;
             }
