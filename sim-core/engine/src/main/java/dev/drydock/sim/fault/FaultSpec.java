@@ -62,12 +62,12 @@ public sealed interface FaultSpec {
     }
 
     /**
-     * Random faults, several at a time. A majority of the nodes is never down, halted or permanently corrupted, and at
-     * {@code untilNanos} all faults end.
+     * Random faults, several at a time. They can stop a majority of the nodes, but corrupt only a minority. At {@code
+     * untilNanos} all faults end.
      */
     record RandomFaults(
             @About(
-                    value = "Random faults of these kinds; a majority of the nodes stays up.",
+                    value = "Random faults of these kinds; a majority is never lost permanently.",
                     key = "random",
                     example = "[crash, partition, loss]")
             List<RandomFault> kinds,

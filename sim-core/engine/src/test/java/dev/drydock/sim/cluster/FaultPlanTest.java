@@ -208,7 +208,7 @@ class FaultPlanTest {
 
     /** Of five nodes at most two may be lost permanently; all other faults end. */
     @Test
-    void randomFaultsAreHealedAndNeverCostAMajority() {
+    void randomFaultsAreHealedAndNeverCorruptAMajority() {
         FaultSpec random = new FaultSpec.RandomFaults(
                 List.of(RandomFault.values()),
                 Distribution.exponential(5.0 * MILLI),
