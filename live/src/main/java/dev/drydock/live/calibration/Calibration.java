@@ -249,6 +249,11 @@ public final class Calibration {
      * varies.
      */
     private void jitter() {
+        if (given.parts().containsKey(Kind.DELAY_ADDED)) {
+            missing.add("network.jitter is not in the model, because the fault "
+                    + given.parts().get(Kind.DELAY_ADDED) + " would multiply the measured overhead too.");
+            return;
+        }
         List<Sampled> beyond = new ArrayList<>();
         for (Sampled way : sampled) {
             if (way.kind() == Kind.ONE_WAY && way.count() > 0) {

@@ -63,10 +63,10 @@ public final class Tolerances {
     }
 
     private OptionalDouble of(String measure, double declared) {
-        Stream<String> own =
-                isOfFirstService(measure) ? names(measure).stream().map(UNPREFIXED::concat) : Stream.empty();
+        boolean first = isOfFirstService(measure);
         return DoubleStream.concat(
-                        Stream.concat(own, names(measure).stream())
+                        names(measure).stream()
+                                .flatMap(name -> first ? Stream.of(UNPREFIXED + name, name) : Stream.of(name))
                                 .filter(byName::containsKey)
                                 .mapToDouble(byName::get),
                         DoubleStream.of(declared).filter(tolerance -> tolerance > 0))

@@ -93,6 +93,16 @@ class CalibrateTruthTest {
 
     @Test
     @Tag("simulation")
+    void overheadStaysOutOfADelayThatAFaultMultiplies() throws Exception {
+        String truth = GROUP_TRUTH.formatted("1ms");
+        assertThat(check(GROUP.formatted("raft", "{ at: 2s, for: 1s, network: { slower: 3 } }"), truth, 0))
+                .containsExactly("sync", "perMessage", "perRequest");
+        assertThat(check(GROUP.formatted("raft", "{ at: 2s, for: 1s, network: { loss: 1% } }"), truth, 0))
+                .contains("jitter");
+    }
+
+    @Test
+    @Tag("simulation")
     void aSweptKeyIsLeftToTheSweep() throws Exception {
         assertThat(check(SLOW + "sweep: { services.api.work: [5ms, 20ms] }", SLOW_TRUTH, 0))
                 .containsExactly("latency");
@@ -414,6 +424,13 @@ class CalibrateTruthTest {
             assertThat(List.of("sojourn.p50", "web.sojourn.p50"))
                     .extracting(name -> variant.named(name).orElseThrow().tolerance())
                     .containsExactly(owner.equals("web.") ? 0.15 : 0.5, owner.equals("api.") ? 0.15 : 0.5);
+        }
+        for (String wide : List.of("api.sojourn", "api.p50", "api.latency", "sojourn", "p50")) {
+            drydock("compare-live", live.folder().path(), "--tolerance=sojourn.p50=5%", "--tolerance=" + wide + "=50%");
+            OfVariant variant = live.comparison().orElseThrow().variants().getFirst();
+            assertThat(variant.named("sojourn.p50").orElseThrow().tolerance())
+                    .as(wide)
+                    .isEqualTo(0.05);
         }
     }
 

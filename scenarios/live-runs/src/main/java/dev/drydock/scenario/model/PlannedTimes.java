@@ -17,6 +17,8 @@ import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
 import dev.drydock.scenario.run.MeasuredLoad;
+import dev.drydock.sim.fault.Fault;
+import dev.drydock.sim.fault.FaultSpec;
 import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.service.spec.ServerSpec;
@@ -56,6 +58,9 @@ public final class PlannedTimes {
                     .anyMatch(link -> link.oneWay().isPresent())) {
                 parts.put(Kind.ONE_WAY, "network.links[].latency");
             }
+            if (scenario.faults().stream().anyMatch(PlannedTimes::slowsNetwork)) {
+                parts.put(Kind.DELAY_ADDED, "network.slower");
+            }
         }
         return new Given(
                 loaded.scenario().network().jitter().map(PlannedTimes::delays),
@@ -68,6 +73,18 @@ public final class PlannedTimes {
                         .toList(),
                 parts,
                 loaded.variants().stream().anyMatch(variant -> PresetCosts.applyTo(variant.scenario())));
+    }
+
+    private static boolean slowsNetwork(FaultSpec spec) {
+        return switch (spec) {
+            case FaultSpec.Once once -> slowsNetwork(once.fault());
+            case FaultSpec.Repeated repeated -> slowsNetwork(repeated.fault());
+            default -> false;
+        };
+    }
+
+    private static boolean slowsNetwork(Fault fault) {
+        return fault instanceof Fault.Network network && network.slower() > 1;
     }
 
     private static Service service(ServiceSpec service, RunRecord run, Loaded loaded, SimulatedWork work) {
