@@ -121,6 +121,16 @@ class LiveRecordCommandsTest {
 
     @Test
     @Tag("simulation")
+    void aLiveRunWithoutASimulationGetsOneAsAdvised() throws IOException {
+        Path apart = Files.move(live.resolve(LiveFiles.SIMULATED), folder.resolve("apart"));
+        Done done = drydock("compare-live", live);
+        assertThat(done.status()).isEqualTo(3);
+        assertThat(done.err()).containsIgnoringWhitespaces("name that run's folder with --simulated");
+        assertThat(drydock("compare-live", live, "--simulated", apart).status()).isZero();
+    }
+
+    @Test
+    @Tag("simulation")
     void aToleranceMustNameAMeasure() {
         Done done = drydock("compare-live", live, "--tolerance", "p9=50%");
         assertThat(done.status()).isEqualTo(Exit.WRONG_INPUT);

@@ -142,6 +142,10 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
             throw new InputException("--simulated must be the folder of a simulated run, but " + named
                     + " is a live run; its simulation, if it has one, is in " + named.resolve(LiveFiles.SIMULATED));
         }
+        if (simulated == null && new LiveFiles(RunFolder.open(record)).isLive() && !Files.exists(model.path())) {
+            throw new EnvironmentException(record + " must have a simulation to compare with, but has none;"
+                    + " run its scenario with 'drydock run', and name that run's folder with --simulated");
+        }
         RunRecord other = model.read();
         if (!other.title().equals(measured.title())
                 || !Setup.of(other).entry().equals(Setup.of(measured).entry())
