@@ -21,12 +21,13 @@ import tools.jackson.databind.JsonNode;
  * Readings of what the processes count and time. After a restart a process starts from zero, so each of its lives is
  * recorded separately.
  *
- * Only what was timed between the end of the warm-up ({@code /control/forget}) and the end of the load ({@link #close})
+ * Only what was timed between the end of the warm-up ({@link #forgetTimings}) and the end of the load ({@link #close})
  * is kept: a cold Java machine and the durability test are not part of what the model describes. Counters keep running,
  * because they are evaluated by differences.
  */
 final class CounterLog {
     private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final String FORGET = "/control/forget";
 
     private final Processes processes;
     private final List<CounterReading> counted = new ArrayList<>();
@@ -106,6 +107,20 @@ final class CounterLog {
         }
         if (answer.has("sampled")) {
             sampled.put(life, samples);
+        }
+    }
+
+    /** Drops what was timed so far, also by processes that are paused or dead now. */
+    void forgetTimings() {
+        processes.inParallel(processes.names(), name -> {
+            if (processes.isRunning(name)) {
+                processes.commands().send(name, FORGET, Map.of());
+            } else {
+                processes.commands().once(name, FORGET, Map.of());
+            }
+        });
+        synchronized (this) {
+            sampled.clear();
         }
     }
 

@@ -189,7 +189,7 @@ final class Execution {
         // First, because overloaded processes may answer only when the load is over.
         load.begin();
         counting.read();
-        processes.inParallel(processes.names(), name -> processes.commands().send(name, "/control/forget", Map.of()));
+        counting.forgetTimings();
     }
 
     /** Waits until the load generators have no operation in progress, at the latest until this time. */

@@ -28,7 +28,7 @@ final class ProcessCommands {
     private static final class Settings {
         private final Map<String, Supplier<?>> byPath = new TreeMap<>();
 
-        /** The paths and bodies of faults that act once, and that it has not received yet. */
+        /** The paths and bodies of commands that act once, and that it has not received yet. */
         private final Queue<Map.Entry<String, Object>> due = new ArrayDeque<>();
 
         /** Null before the run begins. */
@@ -87,7 +87,7 @@ final class ProcessCommands {
         return true;
     }
 
-    /** Sends a fault that acts once: now, or before the process next acts. */
+    /** Sends a command that acts once: now, or before the process next acts. */
     void once(String name, String path, Object body) {
         withSettings(name, own -> own.due.add(Map.entry(path, body)));
         catchUp(name);

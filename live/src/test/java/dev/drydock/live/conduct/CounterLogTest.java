@@ -3,12 +3,18 @@ package dev.drydock.live.conduct;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.live.outcome.CounterReading;
+import dev.drydock.live.process.ControlPort;
 import dev.drydock.live.service.HangGuard;
+import dev.drydock.record.LiveRecord.Kind;
+import dev.drydock.record.LiveRecord.Sampled;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CounterLogTest {
     /** Java 21 can deadlock otherwise; later versions would not show it. */
@@ -16,6 +22,32 @@ class CounterLogTest {
     void readingsWaitForTheirTurnOnPlatformThreads() throws Exception {
         try (ControlPorts ports = new ControlPorts()) {
             assertThat(ports.processes.beside(() -> {}).isVirtual()).isFalse();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"running", "paused", "killed"})
+    void noTimingOutlivesTheWarmupWhateverTheStateOfItsProcess(String state) throws Exception {
+        try (ControlPorts ports = new ControlPorts()) {
+            List<Sampled> times = new CopyOnWriteArrayList<>(List.of(new Sampled(Kind.WORK, "s1", 1, List.of(5L))));
+            ports.add("s1", List.of(ControlPort.RELEASE));
+            ports.register("s1", "/control/measured", body -> Map.of("sampled", times));
+            ports.register("s1", "/control/forget", body -> times.removeIf(any -> true));
+            ports.processes.awaitReady("s1", System.nanoTime() + HangGuard.NANOS);
+            CounterLog log = new CounterLog(ports.processes, List.of());
+            log.read("s1", true);
+            assertThat(log.sampled()).hasSize(1);
+
+            switch (state) {
+                case "paused" -> ports.processes.pauseWhenReady("s1");
+                case "killed" -> ports.processes.kill("s1", "");
+                default -> {}
+            }
+            log.forgetTimings();
+            ports.processes.unpause("s1");
+
+            assertThat(log.read("s1", true)).isEqualTo(!state.equals("killed"));
+            assertThat(log.sampled()).isEmpty();
         }
     }
 
