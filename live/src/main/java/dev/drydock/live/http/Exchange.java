@@ -163,6 +163,14 @@ public final class Exchange {
         }
     }
 
+    /** Closes the connection, unless the request has been answered or the client has disconnected. */
+    public void hangUp() {
+        if (!answered) {
+            answered = true;
+            connection.close();
+        }
+    }
+
     /** The client has disconnected. */
     void disconnected() {
         if (!answered) {

@@ -44,6 +44,9 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
     private static final long MOST_WORK_NANOS = 3_600_000_000_000L;
     private static final long DRAWN = -1;
 
+    /** By this long after its deadline, a caller has certainly noticed its timeout. */
+    private static final long OVERDUE_NANOS = 1_000_000_000;
+
     /** These are not requests of the scenario, so they are answered even in a silent crash. */
     private static final Set<String> SIDE_PATHS = Set.of(WorkHeaders.REPORT_PATH, WorkHeaders.REPLACED_PATH);
 
@@ -172,6 +175,7 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
 
     private void handle(Exchange exchange) throws HttpException {
         if (queue.condition().down() && !SIDE_PATHS.contains(exchange.path())) {
+            onceOverdue(deadline(exchange), exchange::hangUp);
             return;
         }
         switch (exchange.path()) {
@@ -199,7 +203,7 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
                 exchange,
                 given == DRAWN ? part.work().sample(draws::nextDouble) : given,
                 (int) exchange.headers().number(WorkHeaders.PRIORITY, 0, 0, Integer.MAX_VALUE),
-                exchange.headers().number(WorkHeaders.DEADLINE, Long.MAX_VALUE, Long.MIN_VALUE, Long.MAX_VALUE),
+                deadline(exchange),
                 exchange.headers().number(WorkHeaders.BEGUN, 0, 0, 1) == 1,
                 exchange.arrived());
         job.check = exchange.path().equals("/healthz");
@@ -222,6 +226,28 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
             }
         });
         queue.arrive(job);
+        if (open.contains(job) && (job.state == Job.State.HELD || job.state == Job.State.GONE)) {
+            neverAnswer(job);
+        }
+    }
+
+    private static long deadline(Exchange exchange) throws HttpException {
+        return exchange.headers().number(WorkHeaders.DEADLINE, Long.MAX_VALUE, Long.MIN_VALUE, Long.MAX_VALUE);
+    }
+
+    /** A caller that gives up without saying so keeps its connection, and such connections would use up the port's limit. */
+    private void neverAnswer(Job job) {
+        onceOverdue(job.deadline, () -> {
+            open.remove(job);
+            hedged.remove(job.hedgeId, job);
+            job.exchange.hangUp();
+        });
+    }
+
+    private void onceOverdue(long deadline, Runnable action) {
+        if (deadline < loop.now() + MOST_WORK_NANOS) {
+            loop.timer(action).at(Math.max(deadline, loop.now()) + OVERDUE_NANOS);
+        }
     }
 
     /** Forgets a job without answering it. */
@@ -269,6 +295,9 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
     public void lost(Job job) {
         if (job.deadline != Long.MAX_VALUE || job.replaced) {
             wasted(job);
+        }
+        if (open.contains(job)) {
+            neverAnswer(job);
         }
     }
 

@@ -286,6 +286,24 @@ class ServerProcessTest {
     }
 
     @Test
+    void keepsNoConnectionThatItWillNeverAnswer() throws Exception {
+        List<CompletableFuture<HttpResponse<String>>> overdue = new ArrayList<>();
+        List<CompletableFuture<HttpResponse<String>>> awaited = new ArrayList<>();
+        for (Trouble trouble : List.of(new Trouble.BlackHole(), new Trouble.Leak(1), new Trouble.Crash(true))) {
+            TestProcess server = harbour.start(with(1, 1, Optional.empty(), Manner.SLEEP));
+            setTroubles(server, trouble);
+            long now = System.nanoTime();
+            awaited.add(harbour.work(server.at(), MILLI, WorkHeaders.DEADLINE, Long.toString(now + VERY_LONG)));
+            overdue.add(harbour.work(server.at(), MILLI, WorkHeaders.DEADLINE, Long.toString(now)));
+        }
+
+        TestServers.await(() -> overdue.stream().allMatch(CompletableFuture::isCompletedExceptionally));
+
+        assertThat(awaited).noneMatch(CompletableFuture::isDone);
+        awaited.forEach(each -> each.cancel(true));
+    }
+
+    @Test
     void tellsItsLoad() throws Exception {
         TestProcess server = harbour.start(with(1, 1, Optional.empty(), Manner.SLEEP));
         for (int i = 0; i < 5; i++) {
