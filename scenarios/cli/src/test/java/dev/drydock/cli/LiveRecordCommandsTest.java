@@ -131,6 +131,17 @@ class LiveRecordCommandsTest {
 
     @Test
     @Tag("simulation")
+    void everyCommandRepeatsTheWarningsOfTheRun() {
+        RunFolder run = new RunFolder(live);
+        run.write(run.read().warning("A server reached its limit."));
+        for (String command : List.of("compare-live", "calibrate", "report")) {
+            Done done = drydock(command, live);
+            assertThat(done.out() + done.err()).as(command).contains("A server reached its limit.");
+        }
+    }
+
+    @Test
+    @Tag("simulation")
     void aToleranceMustNameAMeasure() {
         Done done = drydock("compare-live", live, "--tolerance", "p9=50%");
         assertThat(done.status()).isEqualTo(Exit.WRONG_INPUT);

@@ -93,6 +93,7 @@ public final class CalibrateCommand implements Callable<Integer>, StopsImmediate
                 run.command());
         Calibration.Result result = Calibration.of(live, PlannedTimes.of(run, loaded, protocols), group);
         Circumstance.BUSY.of(run).ifPresent(busy -> Console.warn(spec.commandLine(), busy));
+        run.warnings().forEach(each -> Console.warn(spec.commandLine(), each));
         result.missing().forEach(each -> Console.warn(spec.commandLine(), each));
         if (result.entries().isEmpty()) {
             throw new InputException(folder.path() + " contains too few measurements to fit a model");

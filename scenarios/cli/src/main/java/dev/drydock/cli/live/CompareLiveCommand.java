@@ -133,6 +133,7 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
             Reports.write(measured, Optional.of(beside), files.files()).ifPresent(warn);
             files.commit(name -> RunFile.FIGURE.has(name) || (copies && RunFile.SIMULATED.has(name)));
         }
+        measured.warnings().forEach(warn);
         print(measured, comparison, folder, replaces);
         return comparison.holds() ? Exit.OK : Exit.FAILED;
     }
