@@ -24,15 +24,21 @@ import java.util.stream.Collectors;
  * unless a result without a time links it to one. That scale then goes on from its latest level, and is unsettled.
  *
  * <p>Each pair of builds has one time: its last clear result, or else its last, in the place of its first. A build's
- * level is that of its baseline times the measured change, unless that is noise, which would add up in a chain. A result
+ * level is that of its baseline times the measured change, unless that is small, and noise could add up in a chain. A result
  * that cannot tell its build from the previous one is doubtful, and the search for steps believes the last clear one
  * instead, unless {@link Steps#SHORTEST} results in a row support it.
  */
 final class TimeLevels implements Levels {
+    /** So many results with one baseline make a small change a level. */
+    private static final int AGREEING = 3;
+
     private final Benchmark benchmark;
     private final Map<String, Level> levels = new HashMap<>();
     private final Map<String, List<Level>> scales = new LinkedHashMap<>();
     private final Map<List<String>, Optional<Timed>> times = new LinkedHashMap<>();
+
+    /** For each baseline, the ratios of the results that are not doubtful. */
+    private final Map<String, List<Double>> ratios = new HashMap<>();
 
     /** For each build without a time, the build whose level it is assumed to have. */
     private final Map<String, String> standIns = new HashMap<>();
@@ -114,14 +120,34 @@ final class TimeLevels implements Levels {
         double expected = previous / old.firm - 1;
         Change time = result.time;
         double ratio = 1 + time.value();
-        boolean decided = time.verdict() == BuildVerdict.SLOWER || time.verdict() == BuildVerdict.FASTER;
+        boolean decided = isDecided(time, margin);
         boolean chance = !decided && (time.pairs().size() == 1 || (time.low() <= expected && expected <= time.high()));
         boolean noise = chance && time.verdict() == BuildVerdict.NO_DIFFERENCE;
         boolean doubtful = chance && !noise;
-        double kept = decided || (Math.abs(time.value()) > margin && !noise) ? ratio : 1;
+        List<Double> siblings = ratios.computeIfAbsent(baseline, any -> new ArrayList<>());
+        if (!doubtful) {
+            siblings.add(ratio);
+        }
+        double kept = decided || (Math.abs(time.value()) > margin && !noise) ? ratio : agreed(siblings, ratio, margin);
         double firm = doubtful ? previous : old.firm * kept;
         Point point = new Point(newBuild, result.at, old.drawn * ratio);
         add(new Level(old.reference, point, old.firm * ratio, old.drawn * kept, firm, doubtful));
+    }
+
+    /** "No difference" can be a proven change above this margin, if it was saved with a wider one. */
+    private static boolean isDecided(Change time, double margin) {
+        return time.verdict() == BuildVerdict.NO_DIFFERENCE
+                ? Math.abs(time.value()) > margin && (time.low() > 0 || time.high() < 0)
+                : time.verdict() == BuildVerdict.SLOWER || time.verdict() == BuildVerdict.FASTER;
+    }
+
+    /** Returns the median of a baseline's latest ratios that are near this one; 1 if they are too few. */
+    private static double agreed(List<Double> siblings, double ratio, double margin) {
+        double[] near = siblings.subList(Math.max(0, siblings.size() - Steps.SHORTEST), siblings.size()).stream()
+                .mapToDouble(Double::doubleValue)
+                .filter(each -> Math.abs(each / ratio - 1) <= margin)
+                .toArray();
+        return near.length < AGREEING ? 1 : Samples.of(near).quantile(0.5);
     }
 
     /** Moves a doubtful level into the range of the results around it, before any other result depends on it. */

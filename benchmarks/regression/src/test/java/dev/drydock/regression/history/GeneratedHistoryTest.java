@@ -111,6 +111,42 @@ class GeneratedHistoryTest {
         assertThat(assertTrueSteps("corrected results").unsettled()).isFalse();
     }
 
+    /** Each release is within the margin of the one before, and may be followed by a slowdown just above it. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aNewBaselineNeitherAddsNorHidesAStep(int seed) throws IOException {
+        random = new Random(seed);
+        shape = Shape.FIXED;
+        double offset = random.nextBoolean() ? 1.024 : 1 / 1.024;
+        double later = seed % 2 == 0 ? 1.045 : random.nextDouble(0.985, 1.015);
+        for (int build = 1; build <= 16; build++) {
+            truth.add(build <= 8 ? offset : offset * later);
+            baselines.add(build <= 8 ? 0 : 8);
+            lines.add(clear(build, 1));
+        }
+        planted.addAll(seed % 2 == 0 ? List.of("9") : List.of());
+        assertTrueSteps("an offset of " + offset);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void preciseResultsGiveOneCurveWhateverMarginTheyWereSavedWith(int seed) throws IOException {
+        random = new Random(seed);
+        List<String> wide = new ArrayList<>();
+        for (int build = 1; build <= 24; build++) {
+            int old = seed % 2 == 0 ? build - 1 : (build - 1) / 8 * 8;
+            double change = random.nextInt(4) == 0 ? 0.06 : 0;
+            BuildVerdict clear = change > 0 ? BuildVerdict.SLOWER : BuildVerdict.NO_DIFFERENCE;
+            lines.add(line(old, build, clear, change, 0.01, 6));
+            wide.add(line(old, build, BuildVerdict.NO_DIFFERENCE, change, 0.01, 6)
+                    .replace("\"margin\":0.03", "\"margin\":0.2"));
+        }
+        Curve narrow = curve();
+        Collections.copy(lines, wide);
+
+        assertThat(curve()).isEqualTo(narrow);
+    }
+
     /** Any build but the first of a level may have only counts, as when its baseline could no longer be run. */
     @ParameterizedTest
     @MethodSource("seeds")
