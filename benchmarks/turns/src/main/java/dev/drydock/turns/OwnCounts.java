@@ -1,5 +1,6 @@
 package dev.drydock.turns;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,13 +31,15 @@ final class OwnCounts {
 
     private static Map<String, Double> totals(BenchmarkParams benchmark, WorkerTurn worker) {
         Map<String, Double> totals = new HashMap<>();
-        Result<?> primary = worker.results().iterator().next();
-        for (Result<?> result : worker.results()) {
+        List<Result<?>> results = new ArrayList<>();
+        worker.results().forEach(results::add);
+        Result<?> primary = results.get(0);
+        // In a group, the score of the worker's method comes second. A counter may have the same name.
+        for (Result<?> result : results.subList(PartTimes.isGroup(benchmark) ? 2 : 1, results.size())) {
             String name = result.getLabel();
             if (result instanceof ScalarResult) {
                 totals.put(name, result.getScore());
-            } else if (!result.getRole().isPrimary()
-                    && !benchmark.getThreadGroupLabels().contains(name)) {
+            } else {
                 double ratio = benchmark.getMode() == Mode.Throughput
                         ? result.getScore() / primary.getScore()
                         : primary.getScore() / result.getScore();

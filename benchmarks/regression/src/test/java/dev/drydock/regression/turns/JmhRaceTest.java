@@ -40,7 +40,8 @@ class JmhRaceTest {
                 operations.hits += 3;
                 return new byte[ALLOCATED];
             }
-            @Benchmark @Group("both") public long adds() { return calls.incrementAndGet(); }
+            @AuxCounters @State(Scope.Thread) public static class Namesake { public long adds; }
+            @Benchmark @Group("both") public long adds(Namesake counter) { counter.adds += 5; return calls.incrementAndGet(); }
             @Benchmark @Group("both") public long reads() { return calls.get(); }
             @Benchmark @Fork(jvmArgs = "-Dset=yes") public void options() {
                 if (!"yes".equals(System.getProperty("set"))) throw new IllegalStateException("no option");
@@ -184,7 +185,7 @@ class JmhRaceTest {
             List<ProcessTurn> group = race.round(benchmark("both", "thrpt"));
             assertThat(group)
                     .hasSize(8)
-                    .allSatisfy(turn -> assertThat(turn.counts()).isEmpty())
+                    .allSatisfy(turn -> assertThat(turn.counts()).containsOnlyKeys("adds"))
                     .allSatisfy(turn -> assertThat(turn.parts()).containsOnlyKeys("adds", "reads"));
         }
         assertThat(folder.resolve("log")).content().contains("before | # Benchmark: sample.Sample.options");

@@ -47,7 +47,7 @@ import picocli.CommandLine.Spec;
             "",
             "Standard JMH flags, such as -p size=10,1000, -t 4, -prof gc and -jvmArgs \"-Xmx1g\","
                     + " work as usual. Three flags have a different meaning when you compare builds. The -f"
-                    + " flag sets the maximum number of JVM forks for each build (default: 40). The forks of the"
+                    + " flag sets the maximum number of JVM forks for each build (default: 40); confirming a slowdown can double it. The forks of the"
                     + " two builds take turns, and -i sets the number of turns (default: 100). The -r flag sets"
                     + " the length of each turn (default: 20ms).",
             "",

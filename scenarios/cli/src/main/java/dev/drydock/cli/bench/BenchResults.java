@@ -58,8 +58,13 @@ final class BenchResults implements Consumer<BenchmarkOutcome> {
         if (json && result.isPresent()) {
             out.println(ResultJson.write(result.get()));
             out.flush();
-            // JSON has no place for the cause of a slowdown, or for what was left out.
-            if (outcome instanceof Compared compared && compared.reasons().isEmpty()) {
+            // JSON has no place for the cause of a slowdown, for what was left out, or for a count that varies.
+            if (outcome instanceof Compared compared
+                    && compared.reasons().isEmpty()
+                    && result.get()
+                            .counts()
+                            .keySet()
+                            .containsAll(compared.changed().keySet())) {
                 return;
             }
         }

@@ -11,8 +11,11 @@ import dev.drydock.regression.ComparedBenchmark.Count;
 import dev.drydock.regression.comparison.BenchmarkOutcome;
 import dev.drydock.regression.comparison.BenchmarkOutcome.Broken;
 import dev.drydock.regression.comparison.BenchmarkOutcome.Compared;
+import dev.drydock.regression.comparison.ComparisonOrigin;
 import dev.drydock.regression.history.ResultJson;
 import dev.drydock.report.text.TextStyle;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -91,6 +94,27 @@ class BenchTextTest {
         }
         assertThat(lines.toString().lines()).allMatch(line -> line.length() <= 80);
         return lines.toString();
+    }
+
+    @Test
+    void aChangedCountThatTheJsonLacksIsPrintedBesideIt() {
+        Benchmark benchmark = benchmark("A.a");
+        StringWriter err = new StringWriter();
+        BenchText text = new BenchText(List.of(benchmark), new TextStyle(false, true, 80), true);
+        ComparisonOrigin origin = new ComparisonOrigin("old", "new", "", "");
+
+        new BenchResults(
+                        new PrintWriter(new StringWriter()), new PrintWriter(err), text, true, Optional.empty(), origin)
+                .accept(new Compared(
+                        result(benchmark, BuildVerdict.OTHER_WORK, Optional.empty(), Optional.empty()),
+                        new TreeMap<>(Map.of("probes", new Count(2, 102))),
+                        2,
+                        Optional.empty(),
+                        List.of(),
+                        9.5,
+                        false));
+
+        assertThat(err.toString()).contains("2 probes before, 102 now");
     }
 
     @Test
