@@ -29,16 +29,16 @@ import java.util.stream.Collectors;
  * instead, unless {@link Steps#SHORTEST} results in a row support it.
  */
 final class TimeLevels implements Levels {
-    /** So many results with one baseline make a small change a level. */
-    private static final int AGREEING = 3;
+    /** A baseline with this many results is no link of a chain, so their small changes are kept. */
+    private static final int SHARED = 3;
 
     private final Benchmark benchmark;
     private final Map<String, Level> levels = new HashMap<>();
     private final Map<String, List<Level>> scales = new LinkedHashMap<>();
     private final Map<List<String>, Optional<Timed>> times = new LinkedHashMap<>();
 
-    /** For each baseline, the ratios of the results that are not doubtful. */
-    private final Map<String, List<Double>> ratios = new HashMap<>();
+    /** The number of results of each baseline so far. */
+    private final Map<String, Integer> uses = new HashMap<>();
 
     /** For each build without a time, the build whose level it is assumed to have. */
     private final Map<String, String> standIns = new HashMap<>();
@@ -124,11 +124,10 @@ final class TimeLevels implements Levels {
         boolean chance = !decided && (time.pairs().size() == 1 || (time.low() <= expected && expected <= time.high()));
         boolean noise = chance && time.verdict() == BuildVerdict.NO_DIFFERENCE;
         boolean doubtful = chance && !noise;
-        List<Double> siblings = ratios.computeIfAbsent(baseline, any -> new ArrayList<>());
-        if (!doubtful) {
-            siblings.add(ratio);
-        }
-        double kept = decided || (Math.abs(time.value()) > margin && !noise) ? ratio : agreed(siblings, ratio, margin);
+        double size = Math.abs(time.value());
+        boolean large = size > margin || (time.margin() > 0 && size > time.margin());
+        boolean shared = uses.merge(baseline, 1, Integer::sum) >= SHARED;
+        double kept = decided || (large ? !noise : shared) ? ratio : 1;
         double firm = doubtful ? previous : old.firm * kept;
         Point point = new Point(newBuild, result.at, old.drawn * ratio);
         add(new Level(old.reference, point, old.firm * ratio, old.drawn * kept, firm, doubtful));
@@ -139,15 +138,6 @@ final class TimeLevels implements Levels {
         return time.verdict() == BuildVerdict.NO_DIFFERENCE
                 ? Math.abs(time.value()) > margin && (time.low() > 0 || time.high() < 0)
                 : time.verdict() == BuildVerdict.SLOWER || time.verdict() == BuildVerdict.FASTER;
-    }
-
-    /** Returns the median of a baseline's latest ratios that are near this one; 1 if they are too few. */
-    private static double agreed(List<Double> siblings, double ratio, double margin) {
-        double[] near = siblings.subList(Math.max(0, siblings.size() - Steps.SHORTEST), siblings.size()).stream()
-                .mapToDouble(Double::doubleValue)
-                .filter(each -> Math.abs(each / ratio - 1) <= margin)
-                .toArray();
-        return near.length < AGREEING ? 1 : Samples.of(near).quantile(0.5);
     }
 
     /** Moves a doubtful level into the range of the results around it, before any other result depends on it. */

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Histories of builds whose true times are known. The property {@code histories} sets their number. */
 class GeneratedHistoryTest {
@@ -111,21 +112,36 @@ class GeneratedHistoryTest {
         assertThat(assertTrueSteps("corrected results").unsettled()).isFalse();
     }
 
-    /** Each release is within the margin of the one before, and may be followed by a slowdown just above it. */
+    /** Builds change by less or more than the margin, and are measured exactly. */
     @ParameterizedTest
     @MethodSource("seeds")
-    void aNewBaselineNeitherAddsNorHidesAStep(int seed) throws IOException {
+    void movingTheBaselineToEachReleaseChangesNoPoint(int seed) throws IOException {
         random = new Random(seed);
-        shape = Shape.FIXED;
-        double offset = random.nextBoolean() ? 1.024 : 1 / 1.024;
-        double later = seed % 2 == 0 ? 1.045 : random.nextDouble(0.985, 1.015);
-        for (int build = 1; build <= 16; build++) {
-            truth.add(build <= 8 ? offset : offset * later);
-            baselines.add(build <= 8 ? 0 : 8);
-            lines.add(clear(build, 1));
+        int perRelease = random.nextInt(3, 9);
+        for (int build = 1; build <= 40; build++) {
+            truth.add(truth.getLast() * (random.nextInt(3) == 0 ? random.nextDouble(0.96, 1.05) : 1));
+            int old = (build - 1) / perRelease * perRelease;
+            double change = truth.get(build) / truth.get(old) - 1;
+            lines.add(line(old, build, verdict(change), change, 0.004, 6));
         }
-        planted.addAll(seed % 2 == 0 ? List.of("9") : List.of());
-        assertTrueSteps("an offset of " + offset);
+
+        List<Curve.Point> points = curve().points();
+        for (int build = 1; build <= 40; build++) {
+            assertThat(points.get(build - 1).value()).isCloseTo(truth.get(build), withinPercentage(0.1));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {0.01, MARGIN, 0.1})
+    void aChainKeepsUnclearChangesAboveTheirOwnMargin(double shownMargin) throws IOException {
+        for (int build = 1; build <= 16; build++) {
+            double change = build > 6 && build <= 10 ? 0.08 : 0;
+            lines.add(line(build - 1, build, change > 0 ? BuildVerdict.UNCLEAR : verdict(0), change, 0.01, 4));
+        }
+
+        Curve curve = curves(shownMargin).getFirst();
+        assertThat(curve.points().getLast().value()).isCloseTo(1.36, withinPercentage(1));
+        assertThat(curve.steps()).isNotEmpty();
     }
 
     @ParameterizedTest
@@ -525,10 +541,13 @@ class GeneratedHistoryTest {
 
     private String clear(int build, double error) {
         double change = measure(build, error);
-        BuildVerdict verdict = Math.abs(change) < MARGIN
+        return line(baselines.get(build), build, verdict(change), change, 0.01 * (1 + change), 6);
+    }
+
+    private static BuildVerdict verdict(double change) {
+        return Math.abs(change) < MARGIN
                 ? BuildVerdict.NO_DIFFERENCE
                 : change > 0 ? BuildVerdict.SLOWER : BuildVerdict.FASTER;
-        return line(baselines.get(build), build, verdict, change, 0.01 * (1 + change), 6);
     }
 
     /** Returns a single pair, or an interval that includes the truth. */
@@ -568,7 +587,11 @@ class GeneratedHistoryTest {
     }
 
     private List<Curve> curves() throws IOException {
-        return ResultHistory.read(Files.write(folder.resolve("results.jsonl"), lines), MARGIN, any -> true)
+        return curves(MARGIN);
+    }
+
+    private List<Curve> curves(double margin) throws IOException {
+        return ResultHistory.read(Files.write(folder.resolve("results.jsonl"), lines), margin, any -> true)
                 .curves();
     }
 }
