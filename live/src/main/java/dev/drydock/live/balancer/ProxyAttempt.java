@@ -13,6 +13,9 @@ import dev.drydock.protocol.balance.Load;
 final class ProxyAttempt extends Attempt implements Upstream.Listener {
     private static final long MOST_WAIT = Long.MAX_VALUE / 4;
 
+    /** TCP asks again after this time if a server takes no connection. That wait is no overhead of the balancer. */
+    private static final long RECONNECT_NANOS = 1_000_000_000;
+
     private final Proxy proxy;
     private final ProxyRequest request;
     private final long deadline;
@@ -59,7 +62,7 @@ final class ProxyAttempt extends Attempt implements Upstream.Listener {
 
     @Override
     public void sent() {
-        if (number() == 0) {
+        if (number() == 0 && proxy.now() - sentAt() - added < RECONNECT_NANOS) {
             proxy.measures().proxied(System.nanoTime() - request.exchange.arrived() - added);
         }
     }

@@ -18,7 +18,7 @@ import java.util.Set;
  * a minute, or whose request or reader is too slow, are closed.
  */
 public final class HttpPort implements AutoCloseable {
-    private static final int BACKLOG = 1_024;
+    private static final int LEAST_BACKLOG = 1_024;
     private static final long SWEEPS_PER_PATIENCE = 4;
     private static final long MOST_SWEEP_NANOS = 1_000_000_000L;
 
@@ -75,7 +75,8 @@ public final class HttpPort implements AutoCloseable {
         var bound = new ServerBootstrap()
                 .group(loop.events())
                 .channel(NioServerSocketChannel.class)
-                .option(ChannelOption.SO_BACKLOG, BACKLOG)
+                // A paused process accepts no connections, so they all wait here.
+                .option(ChannelOption.SO_BACKLOG, Math.max(LEAST_BACKLOG, limits.connections()))
                 // A local fleet keeps the port reserved.
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .childOption(ChannelOption.TCP_NODELAY, true)

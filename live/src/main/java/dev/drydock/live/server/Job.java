@@ -84,6 +84,11 @@ final class Job {
         return new Job(true, null, work, 0, Long.MAX_VALUE, false, arrived);
     }
 
+    /** For a job without an answer: true if it will never get one. */
+    boolean isLost() {
+        return state == State.HELD || state == State.GONE;
+    }
+
     boolean isCost() {
         return cost;
     }

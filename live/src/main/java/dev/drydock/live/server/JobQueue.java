@@ -52,6 +52,9 @@ final class JobQueue {
         /** A core starts working on a job. */
         void begun(Job job);
 
+        /** The work of a job is done, and its calls follow. */
+        default void calls(Job job) {}
+
         /** A job must be answered, unless the server is down. */
         void left(Job job, Ended ended);
 
@@ -158,6 +161,9 @@ final class JobQueue {
 
     private void done(Job job) {
         job.worked = world.now() - job.begun;
+        if (job.calls != null) {
+            listener.calls(job);
+        }
         if (job.calls != null && part.calls().holdsCore()) {
             job.state = Job.State.CALLING;
             job.calls.start(ended -> finish(job, ended));

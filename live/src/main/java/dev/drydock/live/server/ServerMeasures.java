@@ -54,10 +54,17 @@ final class ServerMeasures {
         if (how == Ended.OK) {
             workNanos += job.worked;
             if (!job.check) {
-                worked.add(job.worked);
                 waited.add(job.waited);
             }
+            if (!job.check && job.calls == null) {
+                worked(job);
+            }
         }
+    }
+
+    /** Times the work of a job. Before its calls, as in a simulation, because long work leaves them less time to succeed. */
+    void worked(Job job) {
+        worked.add(job.worked);
     }
 
     /** Counts a request whose client stopped waiting. */

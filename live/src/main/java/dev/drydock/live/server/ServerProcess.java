@@ -175,7 +175,11 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
 
     private void handle(Exchange exchange) throws HttpException {
         if (queue.condition().down() && !SIDE_PATHS.contains(exchange.path())) {
-            onceOverdue(deadline(exchange), exchange::hangUp);
+            Job ignored = new Job(exchange, 0, 0, deadline(exchange), false, exchange.arrived());
+            ignored.state = Job.State.GONE;
+            noteHedge(ignored);
+            exchange.onDisconnect(() -> hedged.remove(ignored.hedgeId));
+            neverAnswer(ignored);
             return;
         }
         switch (exchange.path()) {
@@ -207,7 +211,6 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
                 exchange.headers().number(WorkHeaders.BEGUN, 0, 0, 1) == 1,
                 exchange.arrived());
         job.check = exchange.path().equals("/healthz");
-        job.hedgeId = hedgeId(exchange);
         if (callees.isPresent() && !job.check) {
             job.calls = calls(job, callees.get());
         }
@@ -215,10 +218,8 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
             throw new HttpException(
                     503, "this server has reached its limit of " + part.limits().requests() + " requests");
         }
+        noteHedge(job);
         open.add(job);
-        if (job.hedgeId != 0) {
-            hedged.put(job.hedgeId, job);
-        }
         exchange.onDisconnect(() -> {
             if (open.contains(job)) {
                 drop(job);
@@ -226,7 +227,7 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
             }
         });
         queue.arrive(job);
-        if (open.contains(job) && (job.state == Job.State.HELD || job.state == Job.State.GONE)) {
+        if (open.contains(job) && job.isLost()) {
             neverAnswer(job);
         }
     }
@@ -235,18 +236,24 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
         return exchange.headers().number(WorkHeaders.DEADLINE, Long.MAX_VALUE, Long.MIN_VALUE, Long.MAX_VALUE);
     }
 
-    /** A caller that gives up without saying so keeps its connection, and such connections would use up the port's limit. */
+    private void noteHedge(Job job) throws HttpException {
+        job.hedgeId = hedgeId(job.exchange);
+        if (job.hedgeId != 0) {
+            hedged.put(job.hedgeId, job);
+        }
+    }
+
+    /** Hangs up once the caller has given a lost job up. It may keep its connection, and the port has room for only so many. */
     private void neverAnswer(Job job) {
-        onceOverdue(job.deadline, () -> {
+        Runnable hangUp = () -> {
             open.remove(job);
             hedged.remove(job.hedgeId, job);
             job.exchange.hangUp();
-        });
-    }
-
-    private void onceOverdue(long deadline, Runnable action) {
-        if (deadline < loop.now() + MOST_WORK_NANOS) {
-            loop.timer(action).at(Math.max(deadline, loop.now()) + OVERDUE_NANOS);
+        };
+        if (job.replaced) {
+            loop.execute(hangUp);
+        } else if (job.deadline < loop.now() + MOST_WORK_NANOS) {
+            loop.timer(hangUp).at(Math.max(job.deadline, loop.now()) + OVERDUE_NANOS);
         }
     }
 
@@ -268,6 +275,9 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
         if (job != null) {
             job.replaced = true;
             wasted(job);
+            if (job.isLost()) {
+                neverAnswer(job);
+            }
         }
         exchange.answer(200, HeaderText.json(), signature);
     }
@@ -330,6 +340,11 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
         if (job.tellsBegin && !job.isCost()) {
             job.exchange.begun();
         }
+    }
+
+    @Override
+    public void calls(Job job) {
+        measures.worked(job);
     }
 
     @Override

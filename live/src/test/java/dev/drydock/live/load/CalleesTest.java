@@ -137,6 +137,23 @@ class CalleesTest {
         assertThat(servers.work(server.at(), 0).get().statusCode()).isEqualTo(status);
     }
 
+    /** Otherwise timeouts would cut off long work, which the simulation that it is compared with does time. */
+    @ParameterizedTest
+    @CsvSource({"true, 0", "false, 0", "true, 200", "false, 200", "false, 503"})
+    void workIsTimedOnceWhateverBecomesOfItsCalls(boolean holdsCore, int status) throws Exception {
+        answers = call -> status == 0 ? HttpDouble.Answer.NOTHING : HttpDouble.Answer.of(status, "");
+        TestProcess server = start(db, holdsCore);
+        CompletableFuture<?> request = servers.work(server.at(), 0);
+        TestServers.await(() -> status == 0 ? seen.size() == 1 : request.isDone());
+
+        assertThat(servers.control(server, "/control/measured", "{}")
+                        .path("sampled")
+                        .get(0)
+                        .path("count")
+                        .asLong())
+                .isEqualTo(1);
+    }
+
     @Test
     void aCallThatIsOpenWhenTheRunEndsIsReportedOnceAsUnanswered() throws Exception {
         TestProcess server = start(db, true);

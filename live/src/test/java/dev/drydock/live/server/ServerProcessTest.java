@@ -119,6 +119,16 @@ class ServerProcessTest {
         harbour.control(server, "/control/server", condition(troubles));
     }
 
+    /** Tells a server that the caller of an attempt has taken another answer. */
+    private static void replace(TestProcess server, String hedgeId) {
+        HttpRequest replaced = HttpRequest.newBuilder(URI.create("http://" + server.at() + WorkHeaders.REPLACED_PATH))
+                .header(WorkHeaders.HEDGED, hedgeId)
+                .build();
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            client.sendAsync(replaced, HttpResponse.BodyHandlers.discarding()).join();
+        }
+    }
+
     private static long worked(HttpResponse<String> answer) {
         return answer.headers().firstValueAsLong("x-drydock-worked-nanos").orElseThrow();
     }
@@ -295,6 +305,12 @@ class ServerProcessTest {
             long now = System.nanoTime();
             awaited.add(harbour.work(server.at(), MILLI, WorkHeaders.DEADLINE, Long.toString(now + VERY_LONG)));
             overdue.add(harbour.work(server.at(), MILLI, WorkHeaders.DEADLINE, Long.toString(now)));
+            var hedged = harbour.work(server.at(), 50 * MILLI, WorkHeaders.HEDGED, "7");
+            // A notice that overtakes its request has no effect.
+            TestServers.await(() -> {
+                replace(server, "7");
+                return hedged.isCompletedExceptionally();
+            });
         }
 
         TestServers.await(() -> overdue.stream().allMatch(CompletableFuture::isCompletedExceptionally));
@@ -379,12 +395,7 @@ class ServerProcessTest {
 
         long timedOut = harbour.counter(server, "wasted.nanos");
         assertThat(timedOut).isPositive();
-        HttpRequest replaced = HttpRequest.newBuilder(URI.create("http://" + server.at() + WorkHeaders.REPLACED_PATH))
-                .header(WorkHeaders.HEDGED, "7")
-                .build();
-        try (HttpClient client = HttpClient.newHttpClient()) {
-            client.send(replaced, HttpResponse.BodyHandlers.discarding());
-        }
+        replace(server, "7");
         assertThat(harbour.counter(server, "wasted.nanos")).isGreaterThan(timedOut);
         cancelled.cancel(true);
         harbour.awaitCounter(server, "wasted.nanos", harbour.counter(server, "busy.nanos") - MILLI);
