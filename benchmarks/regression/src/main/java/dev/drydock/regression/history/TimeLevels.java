@@ -29,16 +29,13 @@ import java.util.stream.Collectors;
  * instead, unless {@link Steps#SHORTEST} results in a row support it.
  */
 final class TimeLevels implements Levels {
-    /** A baseline with this many results is no link of a chain, so their small changes are kept. */
-    private static final int SHARED = 3;
-
     private final Benchmark benchmark;
     private final Map<String, Level> levels = new HashMap<>();
     private final Map<String, List<Level>> scales = new LinkedHashMap<>();
     private final Map<List<String>, Optional<Timed>> times = new LinkedHashMap<>();
 
-    /** The number of results of each baseline so far. */
-    private final Map<String, Integer> uses = new HashMap<>();
+    /** The ratios of each baseline's results so far. */
+    private final Map<String, List<Double>> ratios = new HashMap<>();
 
     /** For each build without a time, the build whose level it is assumed to have. */
     private final Map<String, String> standIns = new HashMap<>();
@@ -126,8 +123,9 @@ final class TimeLevels implements Levels {
         boolean doubtful = chance && !noise;
         double size = Math.abs(time.value());
         boolean large = size > margin || (time.margin() > 0 && size > time.margin());
-        boolean shared = uses.merge(baseline, 1, Integer::sum) >= SHARED;
-        double kept = decided || (large ? !noise : shared) ? ratio : 1;
+        List<Double> siblings = ratios.computeIfAbsent(baseline, any -> new ArrayList<>());
+        siblings.add(ratio);
+        double kept = decided || (large && !noise) ? ratio : supported(siblings, time);
         double firm = doubtful ? previous : old.firm * kept;
         Point point = new Point(newBuild, result.at, old.drawn * ratio);
         add(new Level(old.reference, point, old.firm * ratio, old.drawn * kept, firm, doubtful));
@@ -138,6 +136,19 @@ final class TimeLevels implements Levels {
         return time.verdict() == BuildVerdict.NO_DIFFERENCE
                 ? Math.abs(time.value()) > margin && (time.low() > 0 || time.high() < 0)
                 : time.verdict() == BuildVerdict.SLOWER || time.verdict() == BuildVerdict.FASTER;
+    }
+
+    /**
+     * Returns the ratio of a result that may be noise: that of its baseline's latest results, as far as its own interval allows.
+     * If they are too few to be a level, it is 1.
+     */
+    private static double supported(List<Double> siblings, Change time) {
+        if (siblings.size() < Steps.SHORTEST) {
+            return 1;
+        }
+        double median = Samples.of(siblings.subList(siblings.size() - Steps.SHORTEST, siblings.size()))
+                .quantile(0.5);
+        return time.pairs().size() == 1 ? median : Math.max(1 + time.low(), Math.min(median, 1 + time.high()));
     }
 
     /** Moves a doubtful level into the range of the results around it, before any other result depends on it. */

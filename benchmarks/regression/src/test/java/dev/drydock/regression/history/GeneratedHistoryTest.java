@@ -7,6 +7,7 @@ import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.ComparedBenchmark.Change;
+import dev.drydock.stats.Steps;
 import dev.drydock.stats.Steps.Step;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -117,18 +118,41 @@ class GeneratedHistoryTest {
     @MethodSource("seeds")
     void movingTheBaselineToEachReleaseChangesNoPoint(int seed) throws IOException {
         random = new Random(seed);
-        int perRelease = random.nextInt(3, 9);
+        int perRelease = random.nextInt(Steps.SHORTEST, 11);
         for (int build = 1; build <= 40; build++) {
             truth.add(truth.getLast() * (random.nextInt(3) == 0 ? random.nextDouble(0.96, 1.05) : 1));
             int old = (build - 1) / perRelease * perRelease;
             double change = truth.get(build) / truth.get(old) - 1;
-            lines.add(line(old, build, verdict(change), change, 0.004, 6));
+            lines.add(line(old, build, verdict(change), change, 0, 6));
         }
 
         List<Curve.Point> points = curve().points();
         for (int build = 1; build <= 40; build++) {
             assertThat(points.get(build - 1).value()).isCloseTo(truth.get(build), withinPercentage(0.1));
         }
+    }
+
+    /** Every result may be a baseline, or only each of several, as with pull requests and releases. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void noiseAddsUpToNoStepHoweverOftenTheBaselineMoves(int seed) throws IOException {
+        random = new Random(seed);
+        int perBaseline = 1 + seed % 10;
+        for (int build = 1; build <= 150; build++) {
+            int old = (build - 1) / perBaseline * perBaseline;
+            lines.add(line(old, build, BuildVerdict.NO_DIFFERENCE, random.nextGaussian(0, 0.005), 0.013, 6));
+        }
+
+        assertThat(curve().steps()).isEmpty();
+    }
+
+    @Test
+    void aVagueOffsetThatManyResultsShareIsKept() throws IOException {
+        for (int build = 1; build <= 16; build++) {
+            lines.add(line(build <= 8 ? 0 : 8, build, BuildVerdict.NO_DIFFERENCE, build <= 8 ? 0.04 : 0, 0.05, 6));
+        }
+
+        assertThat(curve().points()).allMatch(point -> Math.abs(point.value() - 1.04) < 1e-9);
     }
 
     @ParameterizedTest
