@@ -41,7 +41,9 @@ final class PairMeasurement implements Measurement {
     private final DecisionRule rule;
     private final ComparisonProgress progress;
     private final LongSupplier clock;
-    private final ExactCounts counts;
+
+    /** Those of the pairs that counted; until one has, those of the {@link #glimpse}. */
+    private ExactCounts counts;
 
     /** The rounds that the answer is based on: the first ones, or the fresh ones. */
     private final List<List<ProcessTurn>> measured = new ArrayList<>();
@@ -127,8 +129,13 @@ final class PairMeasurement implements Measurement {
             return Optional.of(pair.turns());
         }
         unfinished = RoundLimit.unfinished(state);
-        if (!limit.hangs(state, 0)) {
-            glimpse = pair.estimate(rule).or(() -> glimpse);
+        Optional<Answer> estimate = pair.estimate(rule);
+        if (estimate.isPresent() && !limit.hangs(state, 0)) {
+            glimpse = estimate;
+            if (times.counted() == 0) {
+                counts = new ExactCounts(benchmark);
+                counts.add(pair.turns(), 0);
+            }
         }
         return Optional.empty();
     }
@@ -157,6 +164,9 @@ final class PairMeasurement implements Measurement {
 
     /** Adds the exact counts of a round. Returns true if times must be compared in another way from now on. */
     private boolean count(List<ProcessTurn> round) {
+        if (times.counted() == 1) {
+            counts = new ExactCounts(benchmark);
+        }
         counts.add(round, 0);
         Map<String, Count> changed = counts.changed();
         if (times.counted() == 1 && !changed.isEmpty()) {
@@ -256,7 +266,7 @@ final class PairMeasurement implements Measurement {
                                 found.score().typical().filter(any -> isComparable()),
                                 otherWork ? new TreeMap<>() : found.parts(),
                                 origin.newFiles(),
-                                isComparable() ? 0 : times.counted(),
+                                isComparable() ? 0 : Math.max(1, times.counted()),
                                 counts.onlyNew()),
                         counts.changed(),
                         Math.max(1, times.counted()),
@@ -284,14 +294,14 @@ final class PairMeasurement implements Measurement {
         List<String> remarks = new ArrayList<>(counts.remarks());
         remarks.addAll(counts.neverExact());
         counts.added().forEach(name -> remarks.add(name + ": not checked, because the old build lacks it"));
-        if (times.counted() > 0 && !counts.all().containsKey(AllocatedBytes.NAME)) {
+        if (!counts.all().containsKey(AllocatedBytes.NAME)) {
             remarks.add("bytes: not checked, because they could not be counted in both builds");
         }
         if (hasUnclearBytes()) {
             remarks.add("bytes: unclear, the new build seems to allocate more, but more pairs must confirm that");
         }
         if (times.counted() == 0) {
-            remarks.add("its operations are so long that the budget had no time for a whole pair");
+            remarks.add("the budget had no time for a whole pair");
         } else if (cutInWarmup) {
             remarks.add("its operations are so long that the warm-up was cut short");
         }

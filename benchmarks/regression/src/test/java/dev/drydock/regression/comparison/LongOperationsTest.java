@@ -9,8 +9,11 @@ import dev.drydock.regression.comparison.BenchmarkOutcome.NotChecked;
 import dev.drydock.regression.comparison.SimulatedRace.Fork;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Builds that are far slower, or hang, on a simulated clock. */
 class LongOperationsTest {
@@ -151,6 +154,26 @@ class LongOperationsTest {
         assertThat(compared.pairSeconds()).isBetween(600.0, 700.0);
         check(turn -> 3, turn -> 4, 100, "UNCLEAR", 101);
         check(turn -> 3, turn -> 3, 0, "NO_DIFFERENCE", 4_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5, 10, 20, 40, 100, 400})
+    void otherWorkFailsHoweverShortTheBudgetIs(int budget) {
+        check(counting(1), counting(2), budget, "OTHER_WORK", 1.15 * (budget + 11));
+    }
+
+    private static Fork counting(double steps) {
+        return new Fork() {
+            @Override
+            public double operation(int turn) {
+                return 0.15;
+            }
+
+            @Override
+            public Map<String, Double> counts() {
+                return Map.of("steps", steps);
+            }
+        };
     }
 
     @Test

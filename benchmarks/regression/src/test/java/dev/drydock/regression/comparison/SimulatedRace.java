@@ -40,6 +40,10 @@ final class SimulatedRace implements Race {
         default double fixtures(int turn) {
             return 0;
         }
+
+        default Map<String, Double> counts() {
+            return Map.of();
+        }
     }
 
     /** @param first the side that starts in the first round; they then alternate */
@@ -165,7 +169,7 @@ final class SimulatedRace implements Race {
         void finishIfDue(List<ProcessTurn> all) {
             if (end <= now) {
                 all.add(new ProcessTurn(
-                        side, turns < WARMUP, operations, 1e9 * operation, 1e9 * operation, 0, Map.of()));
+                        side, turns < WARMUP, operations, 1e9 * operation, 1e9 * operation, 0, fork.counts()));
                 longest = Math.max(turns <= 1 ? 0 : longest, end - began);
                 overrun = operation * (double) operations - planned();
                 end = Double.POSITIVE_INFINITY;
