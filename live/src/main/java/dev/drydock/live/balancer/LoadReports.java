@@ -2,6 +2,7 @@ package dev.drydock.live.balancer;
 
 import dev.drydock.engine.World;
 import dev.drydock.engine.balance.BulletinBoard;
+import dev.drydock.live.http.Draws;
 import dev.drydock.live.http.HeaderText;
 import dev.drydock.live.http.Headers;
 import dev.drydock.live.http.HttpException;
@@ -33,7 +34,7 @@ final class LoadReports {
         this.upstreams = upstreams;
         this.asked = new Asked[upstreams.size()];
         this.board = new BulletinBoard(
-                world, asked.length, plan.refreshNanos(), plan.apart(), world.stream("board"), this::ask);
+                world, asked.length, plan.refreshNanos(), plan.apart(), new Draws(plan.seed()), this::ask);
     }
 
     BulletinBoard board() {

@@ -104,7 +104,8 @@ final class Proxy extends Dispatcher<ProxyRequest, ProxyAttempt> implements Auto
     private void startBoard() {
         if (boardWaits) {
             boardWaits = false;
-            board.start(0);
+            // All processes share the clock, so the balancers of a service refresh together, as if they had one board.
+            board.start(loop.now());
         }
     }
 
@@ -147,7 +148,9 @@ final class Proxy extends Dispatcher<ProxyRequest, ProxyAttempt> implements Auto
         ProxyRequest request = new ProxyRequest(number, exchange, key, priority, attemptWork);
         pending.set(number, request);
         inProgress++;
+        request.arriving = true;
         begin(request);
+        request.arriving = false;
     }
 
     @Override

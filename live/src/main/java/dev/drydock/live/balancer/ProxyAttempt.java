@@ -19,6 +19,10 @@ final class ProxyAttempt extends Attempt implements Upstream.Listener {
     private final Proxy proxy;
     private final ProxyRequest request;
     private final long deadline;
+
+    /** False if its request has waited on purpose, as for a backoff or in a queue. */
+    private final boolean prompt;
+
     private HttpPeer.Call call;
     private boolean awaited = true;
     private long added;
@@ -31,6 +35,7 @@ final class ProxyAttempt extends Attempt implements Upstream.Listener {
         this.request = request;
         identify(request.attempts(), server, proxy.now());
         this.deadline = deadline;
+        this.prompt = request.arriving;
     }
 
     /** Returns when the caller stops waiting; {@link Long#MAX_VALUE} for never. */
@@ -62,7 +67,7 @@ final class ProxyAttempt extends Attempt implements Upstream.Listener {
 
     @Override
     public void sent() {
-        if (number() == 0 && proxy.now() - sentAt() - added < RECONNECT_NANOS) {
+        if (prompt && number() == 0 && proxy.now() - sentAt() - added < RECONNECT_NANOS) {
             proxy.measures().proxied(System.nanoTime() - request.exchange.arrived() - added);
         }
     }

@@ -15,6 +15,9 @@ final class ProxyRequest extends PendingRequest {
     final AttemptWork attemptWork;
     long waited;
 
+    /** True during the balancer's first step for it. */
+    boolean arriving;
+
     /** The server of the attempt that was sent or broke last; {@link Policy#NOBODY} if there is none. */
     int tried = Policy.NOBODY;
 

@@ -159,6 +159,10 @@ public final class Calibration {
                 missing.add("The fitted network.jitter does not apply to "
                         + given.parts().get(Kind.ONE_WAY) + ", so these links are too fast in the simulation.");
             }
+            if (entry.path().equals("network.jitter") && given.parts().containsKey(Kind.DELAY_ADDED)) {
+                missing.add("The fault " + given.parts().get(Kind.DELAY_ADDED)
+                        + " multiplies the fitted network.jitter too, so it is too strong in the simulation.");
+            }
         }
         return new Result(entries, missing, costs.checks());
     }

@@ -90,13 +90,14 @@ public record BalancerPart(
      *
      * @param refreshNanos interval between two reports of a server
      * @param apart true if each server reports at its own times, instead of all at once
+     * @param seed of those times; the same for all balancers of a service
      */
-    public record BoardPlan(long refreshNanos, boolean apart) {
+    public record BoardPlan(long refreshNanos, boolean apart, long seed) {
         /** Shortest possible interval. */
         public static final long LEAST_NANOS = 1_000_000;
 
         /** Takes the place of information that is always current. */
-        public static final BoardPlan CURRENT = new BoardPlan(5_000_000, false);
+        public static final BoardPlan CURRENT = new BoardPlan(5_000_000, false, 0);
 
         public BoardPlan {
             if (refreshNanos < LEAST_NANOS) {

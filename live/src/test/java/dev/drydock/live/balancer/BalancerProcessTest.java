@@ -2,6 +2,9 @@ package dev.drydock.live.balancer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drydock.balance.caller.CallerOptions;
+import dev.drydock.balance.caller.LimitOptions;
+import dev.drydock.balance.limit.FixedLimit;
 import dev.drydock.engine.balance.BulletinBoard;
 import dev.drydock.engine.balance.Priorities;
 import dev.drydock.live.fleet.local.TestPorts;
@@ -57,6 +60,11 @@ class BalancerProcessTest {
     @Test
     void givesEachServerItsTurn() throws Exception {
         TestProcess balancer = harbour.start(TestServers.balancer("round-robin", harbour.servers(4)));
+        // The first connections of a JVM can take so long that they are not timed.
+        for (int i = 0; i < 4; i++) {
+            harbour.work(balancer.at(), MILLI).get();
+        }
+        harbour.control(balancer, "/control/forget", "{}");
         long before = System.nanoTime();
         List<CompletableFuture<HttpResponse<String>>> answers = new ArrayList<>();
         for (int i = 0; i < 40; i++) {
@@ -70,8 +78,8 @@ class BalancerProcessTest {
                     .isBetween(before, System.nanoTime());
         }
         for (int server = 1; server <= 4; server++) {
-            assertThat(harbour.counter(balancer, "picks.s" + server)).isEqualTo(10);
-            assertThat(harbour.counter(balancer, "attempts.ok.s" + server)).isEqualTo(10);
+            assertThat(harbour.counter(balancer, "picks.s" + server)).isEqualTo(11);
+            assertThat(harbour.counter(balancer, "attempts.ok.s" + server)).isEqualTo(11);
         }
         JsonNode sampled = harbour.control(balancer, "/control/measured", "")
                 .path("sampled")
@@ -170,12 +178,10 @@ class BalancerProcessTest {
         assertThat(harbour.work(balancer.at(), MILLI).get().statusCode()).isEqualTo(200);
     }
 
-    @Test
-    void holdsNoMoreRequestsThanItMay() throws Exception {
-        ServerPart part = TestServers.server(0);
-        harbour.start(part);
-        BalancerPart usual = TestServers.balancer("round-robin", List.of(part));
-        TestProcess balancer = harbour.start(new BalancerPart(
+    private TestProcess startBalancer(ServerPart server, Optional<CallerOptions> caller, HttpLimits limits)
+            throws Exception {
+        BalancerPart usual = TestServers.balancer("round-robin", List.of(server));
+        return harbour.start(new BalancerPart(
                 "api",
                 0,
                 1,
@@ -185,15 +191,53 @@ class BalancerProcessTest {
                 usual.policy(),
                 null,
                 usual.servers(),
-                Optional.empty(),
+                caller,
                 Optional.empty(),
                 Optional.empty(),
                 usual.probes(),
-                new HttpLimits(100, 2, 1_024, 100, HangGuard.NANOS),
+                limits,
                 1,
                 Optional.empty(),
                 Priorities.NONE,
                 true));
+    }
+
+    @Test
+    void aPlannedWaitIsNotTimedAsOverhead() throws Exception {
+        CallerOptions oneAtATime = new CallerOptions(
+                Optional.empty(),
+                Optional.empty(),
+                true,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(new LimitOptions(new FixedLimit.Options(1), 1)));
+        ServerPart part = TestServers.server(0);
+        TestProcess server = harbour.start(part);
+        harbour.control(server, "/control/server", "{\"speed\":0.000001}");
+        TestProcess balancer = startBalancer(part, Optional.of(oneAtATime), HttpLimits.DEFAULT);
+        var first = harbour.work(balancer.at(), 10 * MILLI);
+        harbour.awaitCounter(server, "requests", 1);
+        var waiting = harbour.work(balancer.at(), MILLI);
+        harbour.awaitCounter(balancer, "inFlight", 2);
+        harbour.control(balancer, "/control/forget", "{}");
+
+        harbour.control(server, "/control/server", "{\"speed\":1}");
+
+        assertThat(List.of(first.get(), waiting.get())).allMatch(answer -> answer.statusCode() == 200);
+        assertThat(harbour.control(balancer, "/control/measured", "")
+                        .path("sampled")
+                        .path(0)
+                        .path("count")
+                        .asLong())
+                .isZero();
+    }
+
+    @Test
+    void holdsNoMoreRequestsThanItMay() throws Exception {
+        TestProcess balancer = startBalancer(
+                harbour.servers(1).getFirst(), Optional.empty(), new HttpLimits(100, 2, 1_024, 100, HangGuard.NANOS));
         List<CompletableFuture<HttpResponse<String>>> held = new ArrayList<>();
         for (int i = 1; i <= 2; i++) {
             held.add(harbour.work(balancer.at(), VERY_LONG));

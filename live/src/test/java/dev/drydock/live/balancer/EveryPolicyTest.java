@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 class EveryPolicyTest {
-    private static final Optional<BoardPlan> BOARD = Optional.of(new BoardPlan(10_000_000, true));
+    private static final Optional<BoardPlan> BOARD = Optional.of(new BoardPlan(10_000_000, true, 1));
     private final TestServers harbour = new TestServers();
 
     @AfterEach

@@ -81,7 +81,7 @@ class ServicePlansTest {
                 List.of(new ServerPlace("s1", AT, 2, 1, 1, Delays.of(1_000, 2_000))),
                 Optional.of(caller),
                 Optional.of(health),
-                Optional.of(new BoardPlan(2_000_000, true)),
+                Optional.of(new BoardPlan(2_000_000, true, 1)),
                 new ProbePlan(Optional.of(Delays.of(4)), 0.1, 6),
                 HttpLimits.DEFAULT,
                 4,
@@ -137,6 +137,6 @@ class ServicePlansTest {
                 Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(2));
         assertThatThrownBy(() -> server(1, Discipline.LIFO, Optional.of(lifo)))
                 .hasMessageContaining("the discipline must be fifo");
-        assertThatThrownBy(() -> new BoardPlan(999_999, false)).hasMessageContaining("at least 1ms");
+        assertThatThrownBy(() -> new BoardPlan(999_999, false, 1)).hasMessageContaining("at least 1ms");
     }
 }

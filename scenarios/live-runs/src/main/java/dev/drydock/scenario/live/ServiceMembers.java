@@ -4,7 +4,6 @@ import dev.drydock.balance.admission.AdmissionOptions;
 import dev.drydock.balance.caller.CallerOptions;
 import dev.drydock.balance.health.HealthOptions;
 import dev.drydock.engine.server.Condition;
-import dev.drydock.engine.server.Trouble;
 import dev.drydock.live.conduct.Member;
 import dev.drydock.live.conduct.RunPlan;
 import dev.drydock.live.conduct.RunResults;
@@ -36,7 +35,6 @@ import dev.drydock.sim.service.spec.ContainerServers;
 import dev.drydock.sim.service.spec.InformationSpec;
 import dev.drydock.sim.service.spec.PolicySpec;
 import dev.drydock.sim.service.spec.ProbeSpec;
-import dev.drydock.sim.service.spec.ServerFault;
 import dev.drydock.sim.service.spec.ServerSpec;
 import dev.drydock.sim.service.spec.ServersSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
@@ -287,27 +285,14 @@ final class ServiceMembers {
                         Math.max(
                                 BoardPlan.LEAST_NANOS,
                                 information.refreshNanos().orElse(BoardPlan.CURRENT.refreshNanos())),
-                        information.apart()))
+                        information.apart(),
+                        seedOf("board", 0)))
                 : Optional.empty();
     }
 
-    /** A sentence if its balancer takes its own open attempts for the requests at servers, and they can differ. */
+    /** A sentence if its policy has to do with less than the current load of servers, which it knows in a simulation. */
     Optional<String> warning() {
-        boolean differ = (!spec.calls().calls().isEmpty() && !spec.calls().holdsCore())
-                || spec.servers().faults().stream()
-                        .map(ServerFault::trouble)
-                        .anyMatch(trouble -> trouble instanceof Trouble.Leak
-                                || trouble instanceof Trouble.BlackHole
-                                || trouble.equals(new Trouble.Crash(true)));
-        return differ
-                        && proxy.isEmpty()
-                        && board().isEmpty()
-                        && policy().hears().contains(Hears.REQUESTS)
-                ? Optional.of(
-                        "The live balancer of " + spec.name()
-                                + " counts its open attempts as the requests at each server. Unlike the"
-                                + " simulated one, it includes those that were lost or wait for calls. To compare them, set balancer.information.refresh.")
-                : Optional.empty();
+        return proxy.isPresent() ? Optional.empty() : LoadStandIns.warning(spec, board().isPresent());
     }
 
     private static ProbePlan probes(ProbeSpec probes) {

@@ -121,8 +121,41 @@ class LiveTrialPlanTest {
 
     @Test
     void everyPolicyButTheOracleGetsTheBoardOfTheScenario() {
-        assertThat(board("random")).contains(new BoardPlan(100_000_000, false));
-        assertThat(board("clairvoyant")).contains(BoardPlan.CURRENT);
+        assertThat(board("random")).map(BoardPlan::refreshNanos).contains(100_000_000L);
+        assertThat(board("clairvoyant")).map(BoardPlan::refreshNanos).contains(BoardPlan.CURRENT.refreshNanos());
+    }
+
+    @Test
+    void theBalancersOfAServiceHaveOneBoard() {
+        TrialSpec spec = LiveTrialPlans.spec(
+                "services: { api: { traffic: { arrivals: { poisson: 10/s } }, servers: { count: 3 },",
+                "  balancer: { policy: jsq, count: 3, information: { refresh: 100ms } } } }");
+
+        assertThat(planned(spec).members().stream()
+                        .filter(member -> member.part() instanceof BalancerPart)
+                        .map(member -> ((BalancerPart) member.part()).board().orElseThrow())
+                        .distinct())
+                .hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            policy: jsq |
+            policy: jsq, latency: 5ms | in transit
+            policy: jsq, count: 2 | every 5 ms
+            policy: least-work | every 5 ms
+            policy: clairvoyant, information: { refresh: 1s } | every 5 ms
+            policy: least-work, count: 2, latency: 5ms, information: { refresh: 1s } |
+            policy: random, count: 2, latency: 5ms |
+            """)
+    void aStandInForTheCurrentLoadGetsAWarning(String balancer, String warning) {
+        TrialSpec spec = LiveTrialPlans.spec(
+                "services: { api: { traffic: { arrivals: { poisson: 10/s } }, servers: { count: 3 },",
+                "  balancer: { " + balancer + " } } }");
+
+        assertThat(new LiveTrialPlan(spec, 1, OPTIONS).warnings())
+                .hasSize(warning == null ? 0 : 1)
+                .allMatch(each -> each.contains(warning));
     }
 
     private static Optional<BoardPlan> board(String policy) {
