@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import org.apache.commons.math3.stat.StatUtils;
 import org.apache.commons.math3.stat.descriptive.rank.Median;
 import org.apache.commons.math3.stat.inference.TTest;
@@ -26,6 +27,9 @@ public final class Steps {
 
     /** Number of values with which the end of a level is compared. */
     private static final int NEAR = 23;
+
+    /** A series is quiet if its step is this many times its usual move from one value to the next. */
+    private static final int QUIET = 6;
 
     private Steps() {}
 
@@ -120,7 +124,37 @@ public final class Steps {
                 nearest = at;
             }
         }
-        return nearest;
+        return sharpest(logs, from, nearest, until, levels);
+    }
+
+    /**
+     * Returns the place of the sharpest change in place of a border, if noise is small enough to tell. All borders within a third level
+     * are about equally near to the two around it, although nothing changes there.
+     */
+    private static int sharpest(double[] logs, int from, int border, int until, Step levels) {
+        double[] moves = IntStream.range(from + 1, until)
+                .mapToDouble(i -> Math.abs(logs[i] - logs[i - 1]))
+                .toArray();
+        if (border - from < SHORTEST
+                || until - border < SHORTEST
+                || QUIET * median(moves, 0, moves.length) >= Math.abs(levels.after - levels.before)) {
+            return border;
+        }
+        int sharpest = border;
+        for (int at = from + SHORTEST; at + SHORTEST <= until; at++) {
+            sharpest = rise(logs, at, levels) > rise(logs, sharpest, levels) ? at : sharpest;
+        }
+        return sharpest;
+    }
+
+    /** Returns how much of a step the values right beside a place show. An outlier counts no more than the whole step. */
+    private static double rise(double[] logs, int at, Step levels) {
+        double sum = 0;
+        for (int i = at - SHORTEST; i < at + SHORTEST; i++) {
+            double share = Math.clamp((logs[i] - levels.before) / (levels.after - levels.before), 0, 1);
+            sum += i < at ? -share : share;
+        }
+        return sum;
     }
 
     private static double median(double[] values, int from, int until) {

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +29,18 @@ class StepsTest {
             assertThat(step.at()).isEqualTo(40);
             assertThat(100 * step.change()).isCloseTo(10.0, within(0.05));
         });
+    }
+
+    @Test
+    void twoSmallChangesAreNeverPutOnAValueBetweenThem() {
+        for (int seed = 0; seed < 200; seed++) {
+            Random random = new Random(seed);
+            double[] values = IntStream.range(0, 60)
+                    .mapToDouble(i -> (i < 20 ? 1 : i < 40 ? 1.025 : 1.05) + random.nextGaussian(0, 0.003))
+                    .toArray();
+
+            assertThat(Steps.of(values, MARGIN)).as("seed %d", seed).allMatch(step -> step.at() % 20 == 0);
+        }
     }
 
     @Test
