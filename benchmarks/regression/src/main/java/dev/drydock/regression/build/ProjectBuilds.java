@@ -140,7 +140,7 @@ final class ProjectBuilds {
             throw new InputException(
                     name + " has no folder " + top.relativize(folder) + ", so it cannot be built there.");
         }
-        Optional<Path> jar = named().flatMap(given -> project.within(absolute(given), top));
+        Optional<Path> jar = namedWithin(top);
         return kept.storeCommit(key, make(name, key, folder, jar, pid));
     }
 
@@ -194,11 +194,10 @@ final class ProjectBuilds {
                     "The build of " + shown + " did not create " + named().orElse(jar.get()) + ". " + e.getMessage();
             throw e instanceof NoBenchmarksException ? new NoBenchmarksException(message) : new InputException(message);
         }
-        if (jar.isPresent()) {
-            options.notes()
-                    .accept(shown + " has no " + named().orElse(jar.get()) + "; its benchmarks are in "
-                            + folder.relativize(found) + ", which is used.");
-        }
+        named().or(() -> jar)
+                .ifPresent(missing -> options.notes()
+                        .accept(shown + " has no " + missing + "; its benchmarks are in " + folder.relativize(found)
+                                + ", which is used."));
         return ClassPath.of(found, found.getFileName().toString());
     }
 
@@ -235,6 +234,13 @@ final class ProjectBuilds {
         return options.jar().or(() -> options.plugins().stream().findFirst());
     }
 
+    /** Maps the named jar to another checkout. A link that leaves the checkout is taken as typed, because a build may create it. */
+    private Optional<Path> namedWithin(Path worktree) {
+        return named().flatMap(jar -> project.within(absolute(jar), worktree)
+                .or(() -> project.within(
+                        BuildProject.real(options.folder()).resolve(jar).normalize(), worktree)));
+    }
+
     private Path absolute(Path jar) {
         Path path = options.folder().resolve(jar).toAbsolutePath().normalize();
         return BuildProject.real(path.getParent()).resolve(path.getFileName());
@@ -247,9 +253,7 @@ final class ProjectBuilds {
                 "\0",
                 options.command().orElse(""),
                 top.relativize(project.folder()).toString(),
-                named().flatMap(jar -> project.within(absolute(jar), Path.of("")))
-                        .map(Path::toString)
-                        .orElse(""),
+                namedWithin(Path.of("")).map(Path::toString).orElse(""),
                 machine.jdkOf(project.folder()));
         return commit.substring(0, 12) + "-" + BuildCache.checksum(how).substring(0, 8);
     }

@@ -85,6 +85,25 @@ class BuildsTest {
     }
 
     @Test
+    void aNamedJarMayLieBehindALinkThatItsBuildCreates() throws Exception {
+        Repository.jar(file("source.jar"), "one");
+        Repository.jar(file("release.jar"), "other");
+        repository.commitAll("one");
+        Path outside = Files.createDirectory(place.resolve("outside"));
+        Repository.jar(outside.resolve("bench.jar"), "two");
+        Files.createSymbolicLink(file("out"), outside);
+
+        Build build = builds(
+                        "mkdir out && cp source.jar out/bench.jar && rm source.jar && touch release.jar",
+                        "out/bench.jar")
+                .baseline("HEAD")
+                .build()
+                .orElseThrow();
+
+        assertThat(versions(build)).containsExactly("one");
+    }
+
+    @Test
     void aFolderOfJars() throws Exception {
         Repository.jar(file("lib/b.jar"), "b");
         Repository.jar(file("lib/a.jar"), "a");

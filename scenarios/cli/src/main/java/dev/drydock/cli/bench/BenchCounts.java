@@ -152,7 +152,7 @@ final class BenchCounts {
         if (accept) {
             accepted.accepting(findings, java.feature()).write(file);
         }
-        text.acceptWith(selection.accepting(findings));
+        text.acceptWith(selection.accepting(findings, java.feature()));
         return text.summary(findings, file, accept, java, accepted.jdk());
     }
 

@@ -34,9 +34,13 @@ record BenchSelection(AcceptedCounts accepted, boolean accept, BenchFlags flags)
     /**
      * Returns JMH's part of the commands that accept these findings. A pattern with --accept would reset the parameters that
      * the file chose, so the benchmarks that differ are then named, with their values.
+     *
+     * @param jdk on which they were measured; only the whole file can move to another
      */
-    List<List<String>> accepting(List<CountFinding> found) {
-        if (isWholeFile()
+    List<List<String>> accepting(List<CountFinding> found, int jdk) {
+        if (jdk != accepted.jdk() && !accepted.all().isEmpty()) {
+            return List.of(flags.without("e"));
+        } else if (isWholeFile()
                 || !hasValuesOfFile()
                 || found.stream()
                         .map(CountFinding::benchmark)
@@ -44,18 +48,31 @@ record BenchSelection(AcceptedCounts accepted, boolean accept, BenchFlags flags)
             return List.of(flags.words());
         }
         Map<String, List<String>> values = new LinkedHashMap<>();
+        List<String> scenarios = new ArrayList<>();
         for (CountFinding finding : found) {
             Benchmark benchmark = finding.benchmark();
-            String name = benchmark.isScenario() ? benchmark.name() : "^" + benchmark.name() + "$";
             if (finding instanceof CountFinding.Changed
                     || finding instanceof CountFinding.New
                     || finding instanceof CountFinding.Gone) {
-                values.putIfAbsent(name, valuesOf(benchmark.name(), found));
+                if (benchmark.isScenario()) {
+                    scenarios.add(benchmark.name());
+                } else {
+                    values.putIfAbsent(benchmark.name(), valuesOf(benchmark.name(), found));
+                }
             }
+        }
+        if (values.isEmpty() && !scenarios.isEmpty()) {
+            // Without a method beside them, --jar would be taken for the build of the scenarios.
+            found.stream()
+                    .map(CountFinding::benchmark)
+                    .filter(not(Benchmark::isScenario))
+                    .limit(1)
+                    .forEach(method -> values.put(method.name(), valuesOf(method.name(), found)));
         }
         Map<List<String>, List<String>> names = new LinkedHashMap<>();
         values.forEach((name, words) ->
-                names.computeIfAbsent(words, any -> new ArrayList<>()).add(name));
+                names.computeIfAbsent(words, any -> new ArrayList<>()).add("^" + name + "$"));
+        names.values().stream().limit(1).forEach(first -> first.addAll(scenarios));
         return names.entrySet().stream()
                 .map(each -> Stream.of(each.getValue(), each.getKey(), flags.without())
                         .flatMap(List::stream)

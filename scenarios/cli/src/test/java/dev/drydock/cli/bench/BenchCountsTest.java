@@ -49,7 +49,8 @@ class BenchCountsTest {
                 {"benchmark": "A.a", "params": {"n": "2"}, "counts": {"bytes": 16}},
                 {"benchmark": "A.b", "params": {"n": "3"}, "counts": {"bytes": 16}},
                 {"benchmark": "A.c", "counts": {"bytes": 16}},
-                {"benchmark": "A.d", "params": {"n": "4"}, "counts": {"bytes": 16}}]}
+                {"benchmark": "A.d", "params": {"n": "4"}, "counts": {"bytes": 16}},
+                {"scenario": "t.yaml", "counts": {"bytes": 16}}]}
                 """);
         List<Counted> all = AcceptedCounts.read(file).all();
         Counts any = all.getFirst().counts();
@@ -62,15 +63,19 @@ class BenchCountsTest {
         BenchFlags flags = new BenchFlags();
         flags.add("-t", () -> Optional.of("2"));
         BenchSelection counts = new BenchSelection(AcceptedCounts.read(file), false, flags);
-        assertThat(counts.accepting(findings)).containsExactly(flags.words());
+        assertThat(counts.accepting(findings, 25)).containsExactly(flags.words());
 
         flags.addPattern("A");
-        assertThat(counts.accepting(findings))
+        assertThat(counts.accepting(findings, 25))
                 .containsExactly(List.of("^A.a$", "-p", "n=1,2", "-t", "2"), List.of("^A.c$", "^A.d$", "-t", "2"));
-        assertThat(counts.accepting(findings.subList(3, 4))).containsExactly(flags.words());
+        assertThat(counts.accepting(findings.subList(3, 4), 25)).containsExactly(flags.words());
+        assertThat(counts.accepting(findings, 21)).as("another JDK").containsExactly(List.of("-t", "2"));
+        CountFinding scenario = new CountFinding.Changed(all.get(5).benchmark(), any, any, new TreeSet<>());
+        assertThat(counts.accepting(List.of(findings.get(2), scenario), 25))
+                .containsExactly(List.of("^A.b$", "t.yaml", "-p", "n=3", "-t", "2"));
 
         flags.add("-p", () -> Optional.of("n=1"));
-        assertThat(counts.accepting(findings)).containsExactly(flags.words());
+        assertThat(counts.accepting(findings, 25)).containsExactly(flags.words());
     }
 
     @Test
@@ -92,7 +97,7 @@ class BenchCountsTest {
                 .toList();
         BenchFlags flags = new BenchFlags();
         flags.addPattern("A");
-        assertThat(new BenchSelection(AcceptedCounts.read(file), false, flags).accepting(findings))
+        assertThat(new BenchSelection(AcceptedCounts.read(file), false, flags).accepting(findings, 25))
                 .containsExactly(List.of("^A.a$", "-p", "n=1,2"));
 
         flags.add("-p", () -> Optional.of("n=1,2"));
