@@ -100,6 +100,16 @@ class LiveVerdictTest {
     }
 
     @Test
+    void aFlawOfTheRunIsNamedInPlaceOfMoreTrials() {
+        List<String> flaw = List.of("A crash had no effect.");
+        Compared open = compared("write.p99", 3, 0, Status.UNDECIDED).because(flaw);
+
+        assertThat(summary(RUN, new LiveComparison(0.95, List.of(variant("", open)), List.of(), List.of(), flaw)))
+                .containsIgnoringWhitespaces("? This run does not judge the simulation. A crash had no effect.")
+                .doesNotContain("too few to judge");
+    }
+
+    @Test
     void theNamedMeasureAnswersAndJudges() {
         RunRecord named =
                 RunRecordBuilder.builder(PASSED).answer(List.of("read.p99")).build();

@@ -1,9 +1,12 @@
 package dev.drydock.live.comparison;
 
+import dev.drydock.live.outcome.TrialData;
+import dev.drydock.record.Checks;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.record.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +16,8 @@ import java.util.Optional;
  * trial. They never count as inside their tolerance, since they describe the other trials only.
  */
 final class IncompleteMeasures {
+    private static final long SECOND = 1_000_000_000L;
+
     private IncompleteMeasures() {}
 
     /** Returns true if every trial of a variant has a value, and none is a lower bound. */
@@ -33,6 +38,38 @@ final class IncompleteMeasures {
                 && (open
                         || variant.trials().stream()
                                 .anyMatch(trial -> trial.simulatedNanos() < live.durationOf(variant)));
+    }
+
+    /** Returns why the live trials of a variant were another experiment than the simulated ones; empty if they were not. */
+    static Optional<String> whyUnlike(VariantRecord simulated, VariantRecord measured, long durationNanos) {
+        if (incomplete(measured).isPresent() && incomplete(simulated).isEmpty()) {
+            return incomplete(measured).map(check -> "Only the live run failed 'complete'. " + check.detail());
+        }
+        long patience = TrialData.Served.PATIENCE_NANOS;
+        long shorter = Math.min(durationNanos, patience);
+        boolean simulatedWaitsLess = durationNanos < patience;
+        // A request that ends after the shorter wait has taken at least as long.
+        return durationNanos != patience
+                        && exceeds(simulatedWaitsLess ? simulated : measured, Measures.UNFINISHED, 0)
+                        && exceeds(simulatedWaitsLess ? measured : simulated, Measures.SOJOURN + ".max", shorter)
+                ? Optional.of("Requests were still open long after the load, and only one run waited for them. A live"
+                        + " trial waits " + patience / SECOND
+                        + " s and a simulated one its duration, so set duration to "
+                        + patience / SECOND + "s.")
+                : Optional.empty();
+    }
+
+    private static Optional<Verdict> incomplete(VariantRecord variant) {
+        return variant.verdicts().stream()
+                .filter(each -> each.name().equals(Checks.COMPLETE) && each.status() == Verdict.Status.BROKEN)
+                .findFirst();
+    }
+
+    private static boolean exceeds(VariantRecord variant, String measure, double bound) {
+        return variant.summary().stream()
+                .filter(each -> each.measure().plainName().equals(measure))
+                .flatMap(each -> each.samples().stream())
+                .anyMatch(value -> value > bound);
     }
 
     /**

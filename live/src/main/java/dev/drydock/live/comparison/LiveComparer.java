@@ -18,6 +18,7 @@ import dev.drydock.record.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Compares a simulated run with a live one. The result is a function of the records. */
@@ -41,6 +42,9 @@ public final class LiveComparer {
     private final List<Suggestion> proxySuggestions;
 
     private final List<String> incomplete = new ArrayList<>();
+
+    /** Why variants cannot be judged at all. */
+    private final List<String> flaws = new ArrayList<>();
 
     /**
      * The records of both runs.
@@ -125,13 +129,22 @@ public final class LiveComparer {
             incomplete.add((label.isEmpty() ? "The" : label + ": the")
                     + " live trial was stopped early, so its measures get no interval.");
         }
+        Optional<String> unlike = IncompleteMeasures.whyUnlike(
+                        simulated, measured, input.measured().durationOf(measured))
+                .filter(any -> whole)
+                .map(why -> label.isEmpty() ? why : label + ": " + why);
+        unlike.ifPresent(flaws::add);
+        UnaryOperator<List<Compared>> judged = all -> unlike.map(why -> all.stream()
+                        .map(each -> undecided(each).because(List.of(why)))
+                        .toList())
+                .orElseGet(() -> explained(all, whole, reasons));
         return new OfVariant(
                 label,
                 simulated.trialsDone(),
                 measured.trialsDone(),
                 paired ? Distributions.of(simulated, measured) : List.of(),
-                paired ? explained(compared.measures(), whole, reasons) : List.of(),
-                explained(compared.faults(), whole, reasons),
+                paired ? judged.apply(compared.measures()) : List.of(),
+                judged.apply(compared.faults()),
                 // An alarm in any variant discredits the whole run, so they share the risk of a false one.
                 SplitTrials.of(
                         measured,
@@ -187,7 +200,9 @@ public final class LiveComparer {
     }
 
     private List<Ranking> rankings(int variants) {
-        if (variants < 2 || !VariantMatching.nameServicesAlike(input.simulated(), input.measured())) {
+        if (variants < 2
+                || !flaws.isEmpty()
+                || !VariantMatching.nameServicesAlike(input.simulated(), input.measured())) {
             return List.of();
         }
         Optional<String> chosen =
@@ -232,6 +247,7 @@ public final class LiveComparer {
         }
         notes.add("A measure is inside its tolerance if its whole interval is, outside if none of the interval is, and"
                 + " otherwise undecided, as it is without an interval.");
+        notes.addAll(flaws);
         notes.addAll(incomplete);
         variants.stream()
                 .map(OfVariant::againstItself)

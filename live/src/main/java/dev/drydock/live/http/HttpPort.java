@@ -29,6 +29,7 @@ public final class HttpPort implements AutoCloseable {
     final HttpDate date = new HttpDate();
     private final Set<ServerConnection> connections = new LinkedHashSet<>();
     private final LoopTimer sweep;
+    private long sweepDue;
     private Channel listener;
 
     /** Handles requests. */
@@ -124,13 +125,14 @@ public final class HttpPort implements AutoCloseable {
     }
 
     private void sweepLater() {
-        sweep.arm(Math.min(MOST_SWEEP_NANOS, Math.max(1, limits.patienceNanos() / SWEEPS_PER_PATIENCE)));
+        sweepDue = loop.now() + Math.min(MOST_SWEEP_NANOS, Math.max(1, limits.patienceNanos() / SWEEPS_PER_PATIENCE));
+        sweep.at(sweepDue);
     }
 
     private void sweep() {
         long now = loop.now();
         for (ServerConnection connection : new ArrayList<>(connections)) {
-            connection.sweep(now);
+            connection.sweep(now, Math.max(0, now - sweepDue));
         }
         sweepLater();
     }

@@ -221,8 +221,13 @@ final class ServerConnection extends ChannelInboundHandlerAdapter {
                 Unpooled.wrappedBuffer(text.getBytes(StandardCharsets.ISO_8859_1)), channel.voidPromise());
     }
 
-    /** Closes the connection if the client is too slow or idle for too long. */
-    void sweep(long now) {
+    /**
+     * Closes the connection if the client is too slow or idle for too long.
+     *
+     * @param lateNanos time that does not count, because this process was paused and read nothing
+     */
+    void sweep(long now, long lateNanos) {
+        since = Math.min(now, since + lateNanos);
         boolean waits = current == null || sending != null;
         boolean slow = waits && (sending != null || arriving || ends);
         if (slow && now - since > port.limits.patienceNanos()) {

@@ -3,6 +3,7 @@ package dev.drydock.live.comparison;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.drydock.record.Checks;
 import dev.drydock.record.Circumstance;
 import dev.drydock.record.LatencyBlock;
 import dev.drydock.record.LiveComparison;
@@ -66,6 +67,43 @@ class LiveComparerTest {
                         .named("write.errors"))
                 .map(Compared::status)
                 .contains(Status.INSIDE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false, false", "true, false, true", "true, true, false"})
+    void aFaultThatOnlyTheLiveRunMissedGivesNoVerdict(boolean live, boolean simulated, boolean undecided) {
+        LiveComparison comparison = compare(
+                missing(new Runs(1, 1).run(10), simulated), missing(new Runs(2, 3).run(3), live), Runs.NOTHING_SEEN);
+
+        assertThat(comparison.holds()).isEqualTo(undecided);
+        assertThat(comparison.notes().stream().anyMatch(note -> note.contains("A crash had no effect.")))
+                .isEqualTo(undecided);
+    }
+
+    private static Runs.Made missing(Runs.Made made, boolean missed) {
+        VariantRecord only = made.run().variants().getFirst();
+        List<Verdict> checks = missed ? List.of(Verdict.broken(Checks.COMPLETE, "A crash had no effect.")) : List.of();
+        VariantRecord checked = new VariantRecord(
+                only.settings(),
+                "0",
+                only.trialsDone(),
+                only.summary(),
+                checks,
+                List.of(),
+                only.trials(),
+                only.latencies());
+        return new Runs.Made(made.run().withVariants(List.of(checked)), made.blocks());
+    }
+
+    /** The trials last 60 s, so the simulated ones wait longer. */
+    @ParameterizedTest
+    @CsvSource({"0.2, 40, true", "0.2, 20, false", "0, 40, false"})
+    void requestsThatOnlyOneRunWaitsForGiveNoVerdict(double openLive, double slowestSeconds, boolean undecided) {
+        Runs.Made simulated =
+                new Runs(1, 1).with("sojourn.max", slowestSeconds * Runs.SECOND).run(10);
+        Runs.Made live = new Runs(2, 3).with(Measures.UNFINISHED, openLive).run(3);
+
+        assertThat(compare(simulated, live, Runs.NOTHING_SEEN).holds()).isEqualTo(undecided);
     }
 
     @Test

@@ -15,8 +15,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class HttpPortTest {
@@ -199,6 +201,29 @@ class HttpPortTest {
                 .isEmpty();
         assertThat(talk("G")).isEmpty();
         assertThat(refused).containsExactly("too slow", "too slow");
+    }
+
+    @Test
+    @Tag("simulation")
+    void aPauseOfItsOwnMakesNoClientTooSlow() throws Exception {
+        long patience = 3_000_000_000L;
+        open(100, patience);
+        try (Socket socket = connect()) {
+            socket.getOutputStream().write("GET /never HTTP/1.1\r\n".getBytes(StandardCharsets.US_ASCII));
+            HangGuard.await("the connection", () -> loop.call(port::connections) == 1);
+            CompletableFuture<Boolean> swept = new CompletableFuture<>();
+            loop.execute(() -> {
+                long until = System.nanoTime() + patience + patience / 10;
+                while (System.nanoTime() < until) {
+                    LockSupport.parkNanos(until - System.nanoTime());
+                }
+                loop.timer(() -> swept.complete(true)).arm(1);
+            });
+            swept.get(HangGuard.MILLIS, TimeUnit.MILLISECONDS);
+
+            assertThat(refused).isEmpty();
+            assertThat(loop.call(port::connections)).isEqualTo(1);
+        }
     }
 
     @Test
