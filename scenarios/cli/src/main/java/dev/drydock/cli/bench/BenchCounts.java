@@ -54,6 +54,11 @@ final class BenchCounts {
     private static final String[] NOT_PASSED =
             Stream.of(FIXED, WITHOUT_EFFECT).flatMap(Stream::of).toArray(String[]::new);
 
+    /** Flags that apply to scenarios, or have a warning of their own. */
+    private static final List<String> WITHOUT_METHODS = Stream.concat(
+                    Stream.of(NOT_PASSED), Stream.of("e", "jvmArgs", "jvmArgsAppend", "jvmArgsPrepend"))
+            .toList();
+
     private static final ScenarioPlan ONE_RUN =
             new ScenarioPlan(1, 1, Duration.ZERO, Duration.ofHours(1), Duration.ofHours(1));
 
@@ -136,6 +141,10 @@ final class BenchCounts {
         List<String> patterns = selection.patterns();
         boolean hasMethods = !patterns.isEmpty() || (flags.patterns().isEmpty() && !selection.isWholeFile());
         Optional<Build> build = hasMethods ? Optional.of(builds.apply(false).current()) : Optional.empty();
+        if (!hasMethods) {
+            flags.others(WITHOUT_METHODS)
+                    .forEach(flag -> text.note("warning: -" + flag + " does not apply to scenarios"));
+        }
         BenchmarkJava java = build.map(
                         each -> BenchMachine.java(flags, List.of(each), wantedJdk(scenarios), text::note))
                 .orElseGet(BenchmarkJava::own);
@@ -194,6 +203,9 @@ final class BenchCounts {
                 && !selection.removed(List.of()).isEmpty()) {
             return List.of();
         }
+        if (!selection.isWholeFile()) {
+            BenchPatterns.unused(patterns, List.of(build)).forEach(text::note);
+        }
         Function<List<String>, JmhRace> start = length -> {
             List<String> words = Stream.of(length, flags.without(NOT_PASSED), List.of("--"), patterns)
                     .flatMap(List::stream)
@@ -247,7 +259,7 @@ final class BenchCounts {
         }
         for (String word : flags.patterns()) {
             if (ScenarioBenchmarks.isScenario(word)) {
-                scenarios.add(ScenarioBenchmarks.of(word, scenario));
+                scenarios.add(ScenarioBenchmarks.of(selection.spelling(word), scenario));
             }
         }
         return scenarios;

@@ -32,8 +32,27 @@ final class BenchPatterns {
 
     /** Returns an error if no benchmark of any build matches any of the patterns. */
     static Optional<String> mismatch(List<String> patterns, List<Build> builds) {
+        return mismatch(patterns, names(builds));
+    }
+
+    /** Returns a warning for each pattern that matches nothing, if another one does. */
+    static List<String> unused(List<String> patterns, List<Build> builds) {
+        SortedSet<String> names = names(builds);
+        return mismatch(patterns, names).isPresent()
+                ? List.of()
+                : patterns.stream()
+                        .flatMap(pattern -> mismatch(List.of(pattern), names).stream())
+                        .map(error -> "warning: " + error)
+                        .toList();
+    }
+
+    private static SortedSet<String> names(List<Build> builds) {
         SortedSet<String> names = new TreeSet<>();
         builds.forEach(build -> build.classPath().forEach(each -> names.addAll(benchmarks(each))));
+        return names;
+    }
+
+    private static Optional<String> mismatch(List<String> patterns, SortedSet<String> names) {
         return names.stream().anyMatch(any(patterns)) || patterns.isEmpty() || names.isEmpty()
                 ? Optional.empty()
                 : Optional.of("no benchmark has a name that matches " + String.join(" or ", patterns)

@@ -2,10 +2,12 @@ package dev.drydock.cli.bench;
 
 import static java.util.function.Predicate.not;
 
+import dev.drydock.record.files.FileTree;
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.counts.AcceptedCounts;
 import dev.drydock.regression.counts.CountFinding;
 import dev.drydock.regression.counts.Counted;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -98,6 +100,20 @@ record BenchSelection(AcceptedCounts accepted, boolean accept, BenchFlags flags)
                 .flatMap(each -> Stream.of(
                         "-p", each.getKey().substring(method.length() + 1) + "=" + String.join(",", each.getValue())))
                 .toList();
+    }
+
+    /** Returns the name under which the file has a scenario, whose path may be typed in another way. */
+    String spelling(String scenario) {
+        List<String> names = accepted.all().stream()
+                .filter(Counted::isScenario)
+                .map(each -> each.benchmark().name())
+                .toList();
+        return names.contains(scenario)
+                ? scenario
+                : names.stream()
+                        .filter(name -> FileTree.isSame(Path.of(name), Path.of(scenario)))
+                        .findFirst()
+                        .orElse(scenario);
     }
 
     List<Counted> methods() {

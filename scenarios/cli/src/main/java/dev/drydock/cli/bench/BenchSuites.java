@@ -27,6 +27,7 @@ record BenchSuites(BenchFlags flags, Consumer<String> notes) implements BenchSub
         BenchPatterns.mismatch(flags.patterns(), builds).ifPresent(error -> {
             throw new InputException(error);
         });
+        BenchPatterns.unused(flags.patterns(), builds).forEach(notes);
         BenchmarkJava java = BenchMachine.java(flags, builds, OptionalInt.empty(), notes);
         JmhRace race = JmhRace.start(
                 builds.stream().map(Side::of).toList(), new JmhCommand(java, flags.words()), log, new Random());

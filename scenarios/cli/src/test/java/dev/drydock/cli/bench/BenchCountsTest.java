@@ -3,6 +3,7 @@ package dev.drydock.cli.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.regression.Benchmark;
+import dev.drydock.regression.Build;
 import dev.drydock.regression.counts.AcceptedCounts;
 import dev.drydock.regression.counts.CountFinding;
 import dev.drydock.regression.counts.Counted;
@@ -108,7 +109,10 @@ class BenchCountsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"-e", "-f", "-i", "-r", "-w", "-wi", "-p", "-l", "-lp", "-rf", "-rff", "-wf", "-wmb"})
+    @ValueSource(
+            strings = {
+                "-e", "-f", "-i", "-r", "-w", "-wi", "-p", "-l", "-lp", "-rf", "-rff", "-wf", "-wmb", "-jvm", "-t"
+            })
     void aFlagThatIsNotFollowedIsNamed(String flag, @TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("counts.json"), """
                 {"jdk": 25, "counts": [{"scenario": "removed.yaml", "counts": {"events": 1}}]}
@@ -122,6 +126,35 @@ class BenchCountsTest {
         new BenchCounts(file, false, flags, null, null, text).run();
 
         assertThat(err.toString().split("\\s")).contains("warning:", flag);
+    }
+
+    @Test
+    void aPatternThatMatchesNothingIsNamed(@TempDir Path folder) throws IOException {
+        Files.createDirectory(folder.resolve("META-INF"));
+        Files.writeString(folder.resolve(Build.BENCHMARK_LIST), "JMH S 8 a.Parser S 3 a.b S 6 fields S 3 All\n");
+        List<Build> builds = List.of(new Build("new", List.of(folder)));
+
+        assertThat(BenchPatterns.unused(List.of("Parser", "fields"), builds)).isEmpty();
+        assertThat(BenchPatterns.unused(List.of("Parser", "feilds"), builds))
+                .singleElement()
+                .asString()
+                .contains("warning", "matches feilds", "'fields'");
+        assertThat(BenchPatterns.unused(List.of("Pasrer", "feilds"), builds))
+                .as("an error instead")
+                .isEmpty();
+    }
+
+    @Test
+    void aScenarioKeepsItsNameHoweverItsPathIsTyped(@TempDir Path folder) throws IOException {
+        String name = Files.createFile(folder.resolve("t.yaml")).toString();
+        String other = Files.createFile(folder.resolve("u.yaml")).toString();
+        Path file = Files.writeString(folder.resolve("counts.json"), """
+                {"jdk": 25, "counts": [{"scenario": "%s", "counts": {"events": 1}}]}
+                """.formatted(name.replace("\\", "\\\\")));
+        BenchSelection counts = new BenchSelection(AcceptedCounts.read(file), false, new BenchFlags());
+
+        assertThat(counts.spelling(folder.resolve("./t.yaml").toString())).isEqualTo(name);
+        assertThat(counts.spelling(other)).isEqualTo(other);
     }
 
     @Test
