@@ -42,8 +42,10 @@ final class IncompleteMeasures {
 
     /** Returns why the live trials of a variant were another experiment than the simulated ones; empty if they were not. */
     static Optional<String> whyUnlike(VariantRecord simulated, VariantRecord measured, long durationNanos) {
-        if (incomplete(measured).isPresent() && incomplete(simulated).isEmpty()) {
-            return incomplete(measured).map(check -> "Only the live run failed 'complete'. " + check.detail());
+        Optional<Verdict> missed = Verdict.failed(measured.verdicts(), Checks.COMPLETE);
+        if (missed.isPresent()
+                && Verdict.failed(simulated.verdicts(), Checks.COMPLETE).isEmpty()) {
+            return missed.map(check -> "Only the live run failed 'complete'. " + check.detail());
         }
         long patience = TrialData.Served.PATIENCE_NANOS;
         long shorter = Math.min(durationNanos, patience);
@@ -57,12 +59,6 @@ final class IncompleteMeasures {
                         + " s and a simulated one its duration, so set duration to "
                         + patience / SECOND + "s.")
                 : Optional.empty();
-    }
-
-    private static Optional<Verdict> incomplete(VariantRecord variant) {
-        return variant.verdicts().stream()
-                .filter(each -> each.name().equals(Checks.COMPLETE) && each.status() == Verdict.Status.BROKEN)
-                .findFirst();
     }
 
     private static boolean exceeds(VariantRecord variant, String measure, double bound) {

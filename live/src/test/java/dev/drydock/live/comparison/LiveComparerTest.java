@@ -75,9 +75,17 @@ class LiveComparerTest {
         LiveComparison comparison = compare(
                 missing(new Runs(1, 1).run(10), simulated), missing(new Runs(2, 3).run(3), live), Runs.NOTHING_SEEN);
 
-        assertThat(comparison.holds()).isEqualTo(undecided);
-        assertThat(comparison.notes().stream().anyMatch(note -> note.contains("A crash had no effect.")))
-                .isEqualTo(undecided);
+        assertFlawed(comparison, undecided, "A crash had no effect.");
+    }
+
+    /** Without a flaw, these runs differ beyond their tolerances. */
+    private static void assertFlawed(LiveComparison comparison, boolean flawed, String why) {
+        assertThat(comparison.holds()).isFalse();
+        assertThat(comparison.flaw().filter(each -> each.contains(why)).isPresent())
+                .isEqualTo(flawed);
+        assertThat(comparison.variants().getFirst().measures().stream()
+                        .noneMatch(each -> each.status() == Status.OUTSIDE))
+                .isEqualTo(flawed);
     }
 
     private static Runs.Made missing(Runs.Made made, boolean missed) {
@@ -103,7 +111,7 @@ class LiveComparerTest {
                 new Runs(1, 1).with("sojourn.max", slowestSeconds * Runs.SECOND).run(10);
         Runs.Made live = new Runs(2, 3).with(Measures.UNFINISHED, openLive).run(3);
 
-        assertThat(compare(simulated, live, Runs.NOTHING_SEEN).holds()).isEqualTo(undecided);
+        assertFlawed(compare(simulated, live, Runs.NOTHING_SEEN), undecided, "only one run waited");
     }
 
     @Test

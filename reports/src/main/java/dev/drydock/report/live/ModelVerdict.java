@@ -35,11 +35,7 @@ record ModelVerdict(Verdict.Status status, String text, Optional<String> command
         List<LiveMeasure> keys = LiveMeasure.of(live, comparison).stream()
                 .filter(key -> !key.judged().isEmpty())
                 .toList();
-        // A cause that the notes repeat is a flaw of the run, not of the model.
-        Optional<String> flaw = LiveWords.all(comparison)
-                .flatMap(each -> each.suggestions().stream())
-                .filter(comparison.notes()::contains)
-                .findFirst();
+        Optional<String> flaw = comparison.flaw();
         if (Circumstance.BUSY.of(live).isPresent()) {
             return undecided("This run does not judge the simulation, because the machine was too busy.");
         } else if (flaw.isPresent()) {

@@ -75,9 +75,7 @@ public record Failure(
     }
 
     private static Optional<Verdict> result(TrialRecord trial, String check) {
-        return trial.verdicts().stream()
-                .filter(each -> each.name().equals(check) && each.status() == Verdict.Status.BROKEN)
-                .findFirst();
+        return Verdict.failed(trial.verdicts(), check);
     }
 
     /** Returns when the check failed in the first such trial; empty if the record does not have it. */

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.drydock.cli.stored.Lab;
 import dev.drydock.protocol.balance.PolicyProvider;
+import dev.drydock.record.Checks;
 import dev.drydock.record.LiveComparison.OfVariant;
 import dev.drydock.record.LiveComparison.Status;
 import dev.drydock.record.LiveRecord;
@@ -15,6 +16,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.RunRecordBuilder;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.VariantRecordBuilder;
+import dev.drydock.record.Verdict;
 import dev.drydock.record.files.LiveFiles;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.scenario.Scenario;
@@ -319,6 +321,25 @@ class CalibrateTruthTest {
         assertThat(live.comparison().orElseThrow().variants().getFirst().measures())
                 .anyMatch(each -> each.name().equals("leaderless.median"))
                 .allMatch(each -> each.status() == Status.UNDECIDED);
+    }
+
+    @Test
+    @Tag("simulation")
+    void aFaultThatTheRunMissedIsNamedAndFailsTheComparison() throws Exception {
+        Path scenario = file("scenario", HEAD + SLOW);
+        LiveFiles live = PretendedLiveRun.write(scenario, file("truth", "{}"), folder.resolve("live"), 0);
+        assertThat(compare(live, scenario, "{}").status()).isZero();
+        RunRecord run = live.folder().read();
+        live.folder()
+                .write(run.withVariants(
+                        List.of(VariantRecordBuilder.builder(run.variants().getFirst())
+                                .verdicts(List.of(Verdict.broken(Checks.COMPLETE, "A fault was missed.")))
+                                .build())));
+
+        assertThat(drydock("calibrate", live.folder().path()).err()).containsIgnoringWhitespaces("A fault was missed.");
+        Done compared = compare(live, scenario, "{}");
+        assertThat(compared.status()).as(compared.err()).isEqualTo(1);
+        assertThat(live.comparison().orElseThrow().flaw().orElseThrow()).contains("A fault was missed.");
     }
 
     @Test

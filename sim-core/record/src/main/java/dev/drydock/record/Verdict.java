@@ -82,6 +82,13 @@ public record Verdict(
         return new Verdict(name, Status.BROKEN, how, null, null, null, violation, Optional.empty());
     }
 
+    /** Returns the verdict of a check among these, if it failed. */
+    public static Optional<Verdict> failed(List<Verdict> verdicts, String check) {
+        return verdicts.stream()
+                .filter(each -> each.name().equals(check) && each.status() == Status.BROKEN)
+                .findFirst();
+    }
+
     /** Returns the verdict of a check that could not decide, with the reason. */
     public static Verdict notChecked(String name, String why) {
         return new Verdict(name, Status.UNDECIDED, why);

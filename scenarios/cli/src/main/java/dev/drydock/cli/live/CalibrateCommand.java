@@ -12,10 +12,12 @@ import dev.drydock.live.calibration.GroupCalibration;
 import dev.drydock.live.calibration.ModelText;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.Checks;
 import dev.drydock.record.Circumstance;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.Verdict;
 import dev.drydock.record.files.LiveFiles;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.wording.Quantities;
@@ -94,6 +96,11 @@ public final class CalibrateCommand implements Callable<Integer>, StopsImmediate
         Calibration.Result result = Calibration.of(live, PlannedTimes.of(run, loaded, protocols), group);
         Circumstance.BUSY.of(run).ifPresent(busy -> Console.warn(spec.commandLine(), busy));
         run.warnings().forEach(each -> Console.warn(spec.commandLine(), each));
+        run.variants().stream()
+                .flatMap(variant -> Verdict.failed(variant.verdicts(), Checks.COMPLETE).stream())
+                .map(check -> "The run failed 'complete', so the model may include that difference. " + check.detail())
+                .distinct()
+                .forEach(each -> Console.warn(spec.commandLine(), each));
         result.missing().forEach(each -> Console.warn(spec.commandLine(), each));
         if (result.entries().isEmpty()) {
             throw new InputException(folder.path() + " contains too few measurements to fit a model");

@@ -296,9 +296,7 @@ final class Shortening {
             return Optional.empty();
         }
         return trial.record()
-                .flatMap(record -> record.verdicts().stream()
-                        .filter(verdict -> verdict.name().equals(check) && verdict.status() == Verdict.Status.BROKEN)
-                        .findFirst()
+                .flatMap(record -> Verdict.failed(record.verdicts(), check)
                         .map(verdict -> new Failing(
                                 plot, text, trial, record, verdict, Suspects.of(check, record.conflict(), trial))));
     }
