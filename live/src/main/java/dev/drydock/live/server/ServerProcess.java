@@ -243,7 +243,7 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
         }
     }
 
-    /** Hangs up once the caller has given a lost job up. It may keep its connection, and the port has room for only so many. */
+    /** Closes a lost job's connection after its caller has timed out, because the port's connections are limited. */
     private void neverAnswer(Job job) {
         Runnable hangUp = () -> {
             open.remove(job);
