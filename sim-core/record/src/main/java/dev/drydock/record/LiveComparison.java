@@ -35,27 +35,16 @@ public record LiveComparison(
 
     /**
      * Returns true if nothing contradicts the model: no measure is outside its tolerance, no ranking is contradicted,
-     * the two halves of the live trials agree, and the runs have no {@link #flaw}.
+     * and the two halves of the live trials agree.
      */
     public boolean holds() {
-        boolean outside = compared().anyMatch(each -> each.status() == Status.OUTSIDE);
+        boolean outside = variants.stream()
+                .flatMap(variant -> Stream.concat(variant.measures().stream(), variant.faults().stream()))
+                .anyMatch(each -> each.status() == Status.OUTSIDE);
         boolean untrusted =
                 variants.stream().anyMatch(each -> each.againstItself().status() == Verdict.Status.BROKEN);
         boolean contradicted = rankings.stream().anyMatch(each -> each.status() == Verdict.Status.BROKEN);
-        return !outside && !untrusted && !contradicted && flaw().isEmpty();
-    }
-
-    /** Returns why the runs are not comparable, if so. Such a reason is both a measure's suggestion and a note. */
-    public Optional<String> flaw() {
-        return compared()
-                .flatMap(each -> each.suggestions().stream())
-                .filter(notes::contains)
-                .findFirst();
-    }
-
-    private Stream<Compared> compared() {
-        return variants.stream()
-                .flatMap(variant -> Stream.concat(variant.measures().stream(), variant.faults().stream()));
+        return !outside && !untrusted && !contradicted;
     }
 
     /** The verdict of one measure on the model. */

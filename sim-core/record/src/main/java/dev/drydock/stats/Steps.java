@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.function.DoublePredicate;
 import java.util.stream.IntStream;
+import org.apache.commons.math3.distribution.HypergeometricDistribution;
 import org.apache.commons.math3.stat.StatUtils;
 import org.apache.commons.math3.stat.descriptive.rank.Median;
 import org.apache.commons.math3.stat.inference.TTest;
@@ -30,6 +32,9 @@ public final class Steps {
 
     /** A series is quiet if its step is this many times its usual move from one value to the next. */
     private static final int QUIET = 6;
+
+    /** Pays for a middle and a direction that the values themselves have chosen. */
+    private static final int CHOSEN_MIDDLE = 10;
 
     private Steps() {}
 
@@ -132,12 +137,9 @@ public final class Steps {
      * are about equally near to the two around it, although nothing changes there.
      */
     private static int sharpest(double[] logs, int from, int border, int until, Step levels) {
-        double[] moves = IntStream.range(from + 1, until)
-                .mapToDouble(i -> Math.abs(logs[i] - logs[i - 1]))
-                .toArray();
         if (border - from < SHORTEST
                 || until - border < SHORTEST
-                || QUIET * median(moves, 0, moves.length) >= Math.abs(levels.after - levels.before)) {
+                || QUIET * usualMove(logs, from, until) >= Math.abs(levels.after - levels.before)) {
             return border;
         }
         int sharpest = border;
@@ -157,6 +159,14 @@ public final class Steps {
         return sum;
     }
 
+    /** Returns the median distance between neighbours. */
+    private static double usualMove(double[] logs, int from, int until) {
+        return new Median()
+                .evaluate(IntStream.range(from + 1, until)
+                        .mapToDouble(i -> Math.abs(logs[i] - logs[i - 1]))
+                        .toArray());
+    }
+
     private static double median(double[] values, int from, int until) {
         return new Median().evaluate(values, from, until - from);
     }
@@ -170,12 +180,25 @@ public final class Steps {
             int rest = level.length - SHORTEST + 1;
             int near = Math.min(rest, NEAR);
             if (rest >= SHORTEST
-                    && (standsOut(level[0], level[1], level, SHORTEST - 1, near, margin)
+                    && (endsApart(level, margin)
+                            || standsOut(level[0], level[1], level, SHORTEST - 1, near, margin)
                             || standsOut(values[until - 1], values[until - 2], level, rest - near, near, margin))) {
                 return true;
             }
         }
         return level.length <= 3 * SHORTEST && StatUtils.max(level) > (1 + 3 * margin) * StatUtils.min(level);
+    }
+
+    /** Returns true if the last values of a level are apart from an earlier run of values, by more than the margin and the noise. */
+    private static boolean endsApart(double[] level, double margin) {
+        double[] logs = Arrays.stream(level).map(FastMath::log).toArray();
+        double least = Math.max(FastMath.log1p(margin), QUIET * usualMove(logs, 0, logs.length));
+        int last = logs.length - SHORTEST;
+        double low = StatUtils.min(logs, last, SHORTEST);
+        double high = StatUtils.max(logs, last, SHORTEST);
+        return IntStream.range(0, last)
+                .anyMatch(at -> low - StatUtils.max(logs, at, SHORTEST) > least
+                        || StatUtils.min(logs, at, SHORTEST) - high > least);
     }
 
     /** Returns true if the value at an end is far beyond a part of its level, or beyond it together with its neighbour. */
@@ -190,6 +213,21 @@ public final class Steps {
     private static double chance(double[] left, double[] right) {
         double byRanks = RankSum.pValue(left, right);
         boolean apart = StatUtils.min(left) > StatUtils.max(right) || StatUtils.max(left) < StatUtils.min(right);
-        return apart ? Math.min(byRanks, new TTest().homoscedasticTTest(left, right)) : byRanks;
+        return Math.min(byRanks, apart ? new TTest().homoscedasticTTest(left, right) : bySides(left, right));
+    }
+
+    /**
+     * Returns Fisher's probability that the values keep so well to their sides of the middle between both levels. A short excursion
+     * beyond the other level outranks all of it, but counts here only by its length.
+     */
+    private static double bySides(double[] left, double[] right) {
+        double from = median(left, 0, left.length);
+        double to = median(right, 0, right.length);
+        DoublePredicate beyond = value -> (value - (from + to) / 2) * (to - from) > 0;
+        int early = (int) Arrays.stream(left).filter(beyond).count();
+        int late = (int) Arrays.stream(right).filter(beyond).count();
+        return CHOSEN_MIDDLE
+                * new HypergeometricDistribution(null, left.length + right.length, early + late, right.length)
+                        .upperCumulativeProbability(late);
     }
 }

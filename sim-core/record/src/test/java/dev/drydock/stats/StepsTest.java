@@ -44,6 +44,33 @@ class StepsTest {
     }
 
     @Test
+    void aShortExcursionNeverHidesAStepInSilence() {
+        int doubted = 0;
+        for (int seed = 0; seed < 1_000; seed++) {
+            Random random = new Random(seed);
+            int length = 1 + random.nextInt(4);
+            int from = random.nextInt(16 - length);
+            double height = random.nextDouble(0.7, 1.5);
+            double after = random.nextDouble(1.06, 1.3);
+            int later = 5 + random.nextInt(30);
+            double[] values = IntStream.range(0, 20 + later)
+                    .mapToDouble(i -> (i >= 20 ? after : i >= from && i < from + length ? height : 1)
+                            + random.nextGaussian(0, 0.003))
+                    .toArray();
+
+            List<Steps.Step> steps = Steps.of(values, MARGIN);
+
+            if (steps.stream().noneMatch(step -> step.at() == 20)) {
+                assertThat(Steps.mayHide(values, steps, MARGIN))
+                        .as("seed %d: %s", seed, steps)
+                        .isTrue();
+                doubted++;
+            }
+        }
+        assertThat(doubted).isLessThan(100);
+    }
+
+    @Test
     void oneWildValueIsNoStep() {
         assertThat(steps(80, i -> i == 30 ? 2 : 1)).isEmpty();
     }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.commons.math3.util.FastMath;
 
 /**
  * Finds steps in values that vary. Jumps far beyond the noise come first, and the search for {@link Steps} runs between
@@ -15,6 +16,9 @@ import java.util.stream.Stream;
 final class NoisySteps {
     /** Number of values before a jump that show the noise, if there are that many. */
     private static final int RECENT = 20;
+
+    /** A jump of this many times the third-highest noise counts, however high the two highest are. */
+    private static final int FAR = 5;
 
     private NoisySteps() {}
 
@@ -53,12 +57,13 @@ final class NoisySteps {
         if (noise.isEmpty()) {
             return 1 + margin;
         }
-        // The highest may be a small step.
-        double high = Samples.of(noise.subList(Math.max(0, noise.size() - RECENT), noise.size()).stream()
-                        .mapToDouble(Double::doubleValue)
-                        .toArray())
-                .quantile(0.9);
-        return Math.max(1 + margin, high * high);
+        Samples recent = Samples.of(noise.subList(Math.max(0, noise.size() - RECENT), noise.size()).stream()
+                .mapToDouble(Double::doubleValue)
+                .toArray());
+        // The highest may be a small step, and the two highest a change that was reverted.
+        double high = recent.quantile(0.9);
+        double third = recent.size() > Steps.SHORTEST ? recent.ranked(recent.size() - 2) : high;
+        return Math.max(1 + margin, Math.min(high * high, FastMath.pow(third, FAR)));
     }
 
     /** Returns the jumps at these ascending indices, and the steps between them. */

@@ -241,6 +241,25 @@ class GeneratedHistoryTest {
         }
     }
 
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aChangeThatWasRevertedHidesNoLaterSlowdown(int seed) {
+        random = new Random(seed);
+        for (int run = 0; run < 20; run++) {
+            int length = 1 + random.nextInt(4);
+            int from = random.nextInt(16 - length);
+            double reverted = random.nextDouble(0.7, 1.5);
+            double slower = random.nextDouble(1.06, 1.3);
+            double[] times = new double[25 + random.nextInt(30)];
+            for (int i = 0; i < times.length; i++) {
+                double level = i >= from && i < from + length ? reverted : 1;
+                times[i] = (i >= 20 ? slower : level) + random.nextDouble(-0.003, 0.003);
+            }
+
+            assertThat(NoisySteps.ofTimes(times, MARGIN)).as("run %d", run).anyMatch(step -> step.at() == 20);
+        }
+    }
+
     /** Unclear results are far off, and come at any place. */
     @ParameterizedTest
     @MethodSource("seeds")
