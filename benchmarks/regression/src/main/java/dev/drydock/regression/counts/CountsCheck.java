@@ -77,12 +77,10 @@ public final class CountsCheck {
         }
     }
 
-    /** Short processes of a slow benchmark all see the same few calls, so a counter is only accepted if long turns agree too. */
-    private Counts counted(List<ProcessTurn> turns, List<ProcessTurn> longTurns) {
-        Counts counts = Counts.of(turns, longTurns, ProcessTurn::bytes);
-        return accepting
-                ? counts.and(Counts.countersOf(longTurns.stream().skip(1).toList()), 0)
-                : counts;
+    /** Short processes of a slow benchmark all see the same few calls, so a counter is only exact if long turns agree too. */
+    private static Counts counted(List<ProcessTurn> turns, List<ProcessTurn> longTurns) {
+        return Counts.of(turns, longTurns, ProcessTurn::bytes)
+                .and(Counts.countersOf(longTurns.stream().skip(1).toList()), 0);
     }
 
     /** Adds the processes that accepting needs to those that were measured. */

@@ -202,6 +202,17 @@ class CountsCheckTest {
                 .isInstanceOf(Changed.class);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCounterThatChangesOnlyInLongTurnsFailsTheCheckToo(boolean accepting) {
+        for (int i = 0; i < 6; i++) {
+            forks.add(List.of(turn(false, 0, 7)));
+            longForks.add(List.of(turn(true, 0, 7), turn(true, 0, 14), turn(true, 0, 14)));
+        }
+
+        assertThat(check(accepted(0, 7), accepting)).isInstanceOf(Changed.class);
+    }
+
     private void forkWarmingUp(double... bytes) {
         forks.add(List.of(turn(false, 0, 7)));
         longForks.add(
