@@ -67,17 +67,15 @@ public final class ScenarioOptions {
         return words;
     }
 
-    /** Changed keys with their values as typed. */
+    /** Changed keys with their values as typed, without those that a later setting replaces. */
     public Map<String, String> changedKeys() {
         Map<String, String> keys = new LinkedHashMap<>();
         if (model != null) {
             keys.put("model", model.toString());
         }
-        for (String setting : settings) {
-            int equals = setting.indexOf('=');
-            keys.put(
-                    setting.substring(0, equals).strip(),
-                    setting.substring(equals + 1).strip());
+        for (Setting setting : parsed(List.of()).stream().skip(keys.size()).toList()) {
+            keys.keySet().removeIf(setting::replaces);
+            keys.put(setting.path(), setting.yaml().strip());
         }
         return keys;
     }

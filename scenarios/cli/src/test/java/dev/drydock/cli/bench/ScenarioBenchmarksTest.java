@@ -70,6 +70,14 @@ class ScenarioBenchmarksTest {
     }
 
     @Test
+    void aBenchmarksParametersMeanTheSameInAnyOrder() {
+        String[] settings = {"--set=network.loss=1%", "--set=network={ latency: 1ms }", "--set=network.jitter=1ms"};
+
+        assertThat(CommandLine.populateCommand(new ScenarioOptions(), settings).changedKeys())
+                .containsOnlyKeys("network", "network.jitter");
+    }
+
+    @Test
     void bothBuildsTakeTurnsAndSimulateTheSameEvents() throws Exception {
         Path file = Files.writeString(folder.resolve("demanding.yaml"), DEMANDING);
         MeasuredScenario scenario = ScenarioBenchmarks.of(file.toString(), new ScenarioOptions());

@@ -102,7 +102,7 @@ public final class ScenarioLoader {
             return new Base(read(document, text, settings), document, settings);
         } catch (Mistakes incomplete) {
             if (document.root().under("sweep").isEmpty()
-                    || incomplete.all().stream().anyMatch(each -> SweptValue.isAtOrBelow(each.path(), "sweep"))) {
+                    || incomplete.all().stream().anyMatch(each -> Setting.isAtOrBelow(each.path(), "sweep"))) {
                 throw incomplete;
             }
             List<Setting> all = new ArrayList<>(settings);
@@ -208,11 +208,11 @@ public final class ScenarioLoader {
         List<String> together = SweepForm.keysOfPoints(document);
         return settings.stream()
                 .flatMap(setting -> Stream.concat(swept.stream(), together.stream())
-                        .filter(key -> SweptValue.isAtOrBelow(setting.path(), key))
+                        .filter(key -> Setting.isAtOrBelow(setting.path(), key))
                         .filter(key -> SweptValue.combinations(document).stream()
                                 .flatMap(List::stream)
                                 .flatMap(value -> value.settings().stream())
-                                .anyMatch(each -> each.path().equals(key) && !each.keeps(setting.path())))
+                                .anyMatch(each -> each.path().equals(key) && each.replaces(setting.path())))
                         .map(key -> new Remark(
                                 setting.path(),
                                 "has no effect: the sweep replaces the value that was set",

@@ -113,7 +113,7 @@ record SweptValue(Map<String, String> labels, List<Setting> settings) {
         dimensions.forEach((dimension, values) -> {
             for (String key : dimension.equals(SweepForm.POINTS) ? together : List.of(dimension)) {
                 for (String replaced : earlier) {
-                    if (isAtOrBelow(replaced, key) && (together.contains(key) || together.contains(replaced))) {
+                    if (Setting.isAtOrBelow(replaced, key) && (together.contains(key) || together.contains(replaced))) {
                         values.mistake(
                                 key.equals(replaced)
                                         ? "a key must be swept only once, but " + key
@@ -125,11 +125,6 @@ record SweptValue(Map<String, String> labels, List<Setting> settings) {
                 earlier.add(key);
             }
         });
-    }
-
-    /** Returns true if a path is that of a key, or of something within its value. */
-    static boolean isAtOrBelow(String path, String key) {
-        return (path + ".").startsWith(key + ".") || path.startsWith(key + "[");
     }
 
     private static List<SweptValue> points(YamlValue all, List<String> keys) {

@@ -57,11 +57,21 @@ public record Setting(String path, YamlValue value, String yaml) {
     }
 
     /** Returns true if it leaves a key below its own as it is. */
-    public boolean keeps(String below) {
+    private boolean keeps(String below) {
         return path.equals(COUNTED)
                 && value.isScalar()
                 && !below.equals(COUNTED)
                 && !below.equals(COUNTED + "." + COUNT);
+    }
+
+    /** Returns true if it undoes an earlier setting of a key. */
+    public boolean replaces(String key) {
+        return isAtOrBelow(key, path) && !keeps(key);
+    }
+
+    /** Returns true if a path names a key or something within its value. */
+    public static boolean isAtOrBelow(String path, String key) {
+        return (path + ".").startsWith(key + ".") || path.startsWith(key + "[");
     }
 
     /** Returns the setting as {@link #parse(String)} reads it. */
