@@ -132,17 +132,18 @@ final class Execution {
         logbook.follow(world::instant);
         // First, so that a registry's leader is gone when a server crashes at the same instant.
         Optional<LiveOperator> operator = plan.group().map(group -> start(group, world));
+        List<LiveServers> services = new ArrayList<>();
         // Not yet, because those at time 0 begin at once.
-        world.timer(() -> plan.serverFaults()
-                        .forEach((service, faults) -> faults.start(
-                                world,
-                                new LiveServers(service, plan.members(), processes, logbook, counting::read),
-                                logbook)))
+        world.timer(() -> plan.serverFaults().forEach((service, faults) -> {
+                    services.add(new LiveServers(service, plan.members(), processes, logbook, counting::read));
+                    faults.start(world, services.getLast(), logbook);
+                }))
                 .arm(0);
         // Last, because it waits for every process, which would delay the faults of that instant.
         world.timer(this::endWarmup).arm(window.warmupNanos());
         world.runUntil(window.durationNanos());
         load.end();
+        services.forEach(LiveServers::endLoad);
         if (operator.filter(one -> isRecovering(one.membership)).isPresent()) {
             logbook.log(start + window.durationNanos(), What.RECOVERING, "-", "");
         }

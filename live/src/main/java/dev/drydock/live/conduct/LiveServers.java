@@ -140,6 +140,11 @@ final class LiveServers implements ServerMeans {
         }
     }
 
+    /** Reports the faults that are still due at the end of the load, and have never reached their servers. */
+    void endLoad() {
+        conditions.forEach((server, due) -> reportMissed(servers.get(server).name(), due, Condition.WELL));
+    }
+
     /** A simulated server is back at once after a crash, so it has the faults that end while a process still starts. */
     private void reportMissed(String server, Condition previous, Condition next) {
         Set<ServerState> had = reached.computeIfAbsent(server, any -> EnumSet.noneOf(ServerState.class));
@@ -149,9 +154,7 @@ final class LiveServers implements ServerMeans {
             had.addAll(due);
         }
         if (due.stream().anyMatch(effect -> !had.contains(effect) && !lasting.contains(effect))) {
-            processes
-                    .commands()
-                    .missed(server + " had not restarted after a crash, so another fault ended without effect");
+            processes.commands().missed(server + " had not restarted after a crash, so another fault had no effect");
         }
         had.retainAll(lasting);
     }

@@ -209,7 +209,31 @@ class LiveServersTest {
 
         setTroubles();
 
-        assertThat(ports.logbook.missing()).singleElement().asString().endsWith("ended without effect");
+        assertThat(ports.logbook.missing()).singleElement().asString().endsWith("had no effect");
+    }
+
+    @ParameterizedTest
+    @Tag("simulation")
+    @MethodSource("troublesOfARunningServer")
+    void aFaultWithoutAnEndIsMissingIfTheRestartOutlastsTheLoad(Trouble trouble) {
+        startsSlowly = true;
+        setTroubles(new Trouble.Crash(false));
+        setTroubles();
+        setTroubles(trouble);
+
+        servers.endLoad();
+
+        assertThat(ports.logbook.missing()).singleElement().asString().endsWith("had no effect");
+    }
+
+    @ParameterizedTest
+    @MethodSource("troublesOfARunningServer")
+    void aFaultThatReachedItsServerMayOutlastTheLoad(Trouble trouble) {
+        setTroubles(trouble);
+
+        servers.endLoad();
+
+        assertThat(ports.logbook.missing()).isEmpty();
     }
 
     @Test
