@@ -15,6 +15,8 @@ import dev.drydock.sim.cluster.ClusterSpec;
 import dev.drydock.sim.cluster.GroupSpec;
 import dev.drydock.sim.cluster.ProtocolSpec;
 import dev.drydock.sim.fault.FaultPlan;
+import dev.drydock.sim.fault.FaultTraits;
+import dev.drydock.sim.fault.FaultTraits.Effect;
 import dev.drydock.sim.network.Endpoints;
 import dev.drydock.sim.network.NetworkSpec;
 import dev.drydock.sim.node.ClockSpec;
@@ -30,6 +32,9 @@ import java.util.TreeMap;
 
 /** The nodes of a consensus group as processes. */
 final class GroupMembers {
+
+    /** Shortest delay between nodes that gets a {@link #warning}. */
+    private static final long LONG_DELAY_NANOS = 50_000_000;
 
     private final ClusterSpec spec;
     private final Member.Limits limits;
@@ -137,6 +142,22 @@ final class GroupMembers {
             }
         }
         return links;
+    }
+
+    /** A sentence if nodes stop while many of their messages wait in them for the planned delay. */
+    Optional<String> warning() {
+        long longest = spec.group().nodes().stream()
+                .flatMap(node -> links(node).values().stream())
+                .mapToLong(link -> link.delay().median())
+                .max()
+                .orElse(0);
+        boolean stops = spec.faults().stream()
+                .flatMap(fault -> FaultTraits.of(fault).stream())
+                .anyMatch(traits -> traits.has(Effect.STOPS_NODES) || traits.has(Effect.FREEZES_NODES));
+        return stops && longest >= LONG_DELAY_NANOS
+                ? Optional.of("A live node delays its own messages, so a crash or pause also stops those of its last "
+                        + longest / 1_000_000 + " ms. Simulated ones still arrive.")
+                : Optional.empty();
     }
 
     private ClockPlan clock() {

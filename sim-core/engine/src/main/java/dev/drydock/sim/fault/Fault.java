@@ -298,7 +298,7 @@ public sealed interface Fault {
             implements OfNodes {
         @Override
         public FaultTraits traits() {
-            return new FaultTraits(OnRealNodes.ALWAYS);
+            return new FaultTraits(OnRealNodes.ALWAYS).with(Effect.FREEZES_NODES);
         }
 
         @Override

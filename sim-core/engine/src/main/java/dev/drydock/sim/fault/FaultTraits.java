@@ -54,6 +54,8 @@ public final class FaultTraits {
         ACTS_AT_ONCE,
         /** It takes nodes down. In containers, only the orchestrator and faults of machines may do that. */
         STOPS_NODES,
+        /** Nodes do nothing while it lasts, and keep their state. */
+        FREEZES_NODES,
         /** Nodes start again, at once or when it ends. */
         RESTARTS_NODES,
         /** It also starts nodes that have been down from the beginning. */
