@@ -101,10 +101,11 @@ class LiveVerdictTest {
 
     @Test
     void aFlawOfTheRunIsNamedInPlaceOfMoreTrials() {
-        List<String> flaw = List.of("A crash had no effect.");
-        Compared open = compared("write.p99", 3, 0, Status.UNDECIDED).because(flaw);
+        AgainstItself flaw = new AgainstItself(Verdict.Status.BROKEN, 0, "A crash had no effect.");
+        List<Compared> open = List.of(compared("write.p99", 3, 0, Status.UNDECIDED));
+        OfVariant variant = new OfVariant("", 20, 2, List.of(), open, List.of(), flaw);
 
-        assertThat(summary(RUN, new LiveComparison(0.95, List.of(variant("", open)), List.of(), List.of(), flaw)))
+        assertThat(summary(RUN, new LiveComparison(0.95, List.of(variant), List.of(), List.of(), List.of())))
                 .containsIgnoringWhitespaces("? This run does not judge the simulation. A crash had no effect.")
                 .doesNotContain("too few to judge");
     }

@@ -177,7 +177,8 @@ public final class Calibration {
         plain("nodes.cpu.perMessage", Kind.STEP_MESSAGE, "protocol steps for messages");
         plain("nodes.cpu.perRequest", Kind.STEP_REQUEST, "protocol steps for requests");
         List<Entry> fitted = entries.subList(before, entries.size());
-        if (given.preset() && fitted.size() < 3) {
+        if (given.preset()
+                && fitted.stream().filter(entry -> !isSwept(entry.path())).count() < 3) {
             fitted.forEach(entry -> missing.add(entry.path()
                     + " is not in the model, because it would turn off the preset's costs that were not fitted."));
             fitted.clear();

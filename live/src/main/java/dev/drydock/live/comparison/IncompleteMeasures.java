@@ -10,6 +10,7 @@ import dev.drydock.record.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Detects measures for which some trials have no value or only a lower bound, because a period had not ended with the
@@ -42,23 +43,40 @@ final class IncompleteMeasures {
 
     /** Returns why the live trials of a variant were another experiment than the simulated ones; empty if they were not. */
     static Optional<String> whyUnlike(VariantRecord simulated, VariantRecord measured, long durationNanos) {
-        Optional<Verdict> missed = Verdict.failed(measured.verdicts(), Checks.COMPLETE);
-        if (missed.isPresent()
-                && Verdict.failed(simulated.verdicts(), Checks.COMPLETE).isEmpty()) {
-            return missed.map(check -> "Only the live run failed 'complete'. " + check.detail());
+        List<String> alike = misses(simulated).toList();
+        Optional<String> missed =
+                misses(measured).filter(each -> !alike.contains(each)).findFirst();
+        if (missed.isPresent()) {
+            return missed.map(what -> "The live run failed 'complete' unlike the simulation: " + what + ".");
         }
         long patience = TrialData.Served.PATIENCE_NANOS;
-        long shorter = Math.min(durationNanos, patience);
-        boolean simulatedWaitsLess = durationNanos < patience;
-        // A request that ends after the shorter wait has taken at least as long.
-        return durationNanos != patience
-                        && exceeds(simulatedWaitsLess ? simulated : measured, Measures.UNFINISHED, 0)
-                        && exceeds(simulatedWaitsLess ? measured : simulated, Measures.SOJOURN + ".max", shorter)
+        VariantRecord hasty = durationNanos < patience ? simulated : measured;
+        VariantRecord patient = durationNanos < patience ? measured : simulated;
+        // A success after the shorter wait has taken at least as long. Errors have no time, so any of them can be late.
+        boolean endedLate = exceeds(patient, Measures.SOJOURN + ".max", Math.min(durationNanos, patience))
+                || (total(patient, Measures.ERRORS) > total(hasty, Measures.ERRORS)
+                        && total(patient, Measures.UNFINISHED) < total(hasty, Measures.UNFINISHED));
+        return durationNanos != patience && exceeds(hasty, Measures.UNFINISHED, 0) && endedLate
                 ? Optional.of("Requests were still open long after the load, and only one run waited for them. A live"
                         + " trial waits " + patience / SECOND
                         + " s and a simulated one its duration, so set duration to "
                         + patience / SECOND + "s.")
                 : Optional.empty();
+    }
+
+    /** Returns what each trial that failed {@code complete} has missed. */
+    private static Stream<String> misses(VariantRecord variant) {
+        return variant.trials().stream()
+                .flatMap(trial -> Verdict.failed(trial.verdicts(), Checks.COMPLETE).stream())
+                .map(Verdict::detail);
+    }
+
+    /** Returns the sum of the means of a measure over all services. */
+    private static double total(VariantRecord variant, String measure) {
+        return variant.summary().stream()
+                .filter(each -> each.measure().plainName().equals(measure))
+                .mapToDouble(each -> each.mean().value())
+                .sum();
     }
 
     private static boolean exceeds(VariantRecord variant, String measure, double bound) {

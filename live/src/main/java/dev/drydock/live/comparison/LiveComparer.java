@@ -18,7 +18,6 @@ import dev.drydock.record.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Compares a simulated run with a live one. The result is a function of the records. */
@@ -43,8 +42,7 @@ public final class LiveComparer {
 
     private final List<String> incomplete = new ArrayList<>();
 
-    /** Why variants cannot be judged at all. */
-    private final List<String> flaws = new ArrayList<>();
+    private boolean comparable = true;
 
     /**
      * The records of both runs.
@@ -131,25 +129,20 @@ public final class LiveComparer {
         }
         Optional<String> unlike = IncompleteMeasures.whyUnlike(
                         simulated, measured, input.measured().durationOf(measured))
-                .filter(any -> whole)
-                .map(why -> label.isEmpty() ? why : label + ": " + why);
-        unlike.ifPresent(flaws::add);
-        UnaryOperator<List<Compared>> judged = all -> unlike.map(why -> all.stream()
-                        .map(each -> undecided(each).because(List.of(why)))
-                        .toList())
-                .orElseGet(() -> explained(all, whole, reasons));
+                .filter(any -> whole);
+        comparable &= unlike.isEmpty();
+        boolean judged = whole && unlike.isEmpty();
+        // An alarm in any variant discredits the whole run, so they share the risk of a false one.
+        double confidence = 1 - (1 - CONFIDENCE) / input.measured().variants().size();
         return new OfVariant(
                 label,
                 simulated.trialsDone(),
                 measured.trialsDone(),
                 paired ? Distributions.of(simulated, measured) : List.of(),
-                paired ? judged.apply(compared.measures()) : List.of(),
-                judged.apply(compared.faults()),
-                // An alarm in any variant discredits the whole run, so they share the risk of a false one.
-                SplitTrials.of(
-                        measured,
-                        tolerances,
-                        1 - (1 - CONFIDENCE) / input.measured().variants().size()));
+                paired ? explained(compared.measures(), judged, reasons) : List.of(),
+                explained(compared.faults(), judged, reasons),
+                unlike.map(why -> new AgainstItself(Verdict.Status.BROKEN, 0, why))
+                        .orElseGet(() -> SplitTrials.of(measured, tolerances, confidence)));
     }
 
     private static List<Suggestion> ofRealProxy(RunRecord run) {
@@ -160,9 +153,9 @@ public final class LiveComparer {
                 .toList();
     }
 
-    private static List<Compared> explained(List<Compared> all, boolean whole, List<Suggestion> reasons) {
+    private static List<Compared> explained(List<Compared> all, boolean judged, List<Suggestion> reasons) {
         return all.stream()
-                .map(each -> whole ? each : undecided(each))
+                .map(each -> judged ? each : undecided(each))
                 .map(each -> each.status() == Status.INSIDE ? each : each.because(why(each, reasons)))
                 .toList();
     }
@@ -200,9 +193,7 @@ public final class LiveComparer {
     }
 
     private List<Ranking> rankings(int variants) {
-        if (variants < 2
-                || !flaws.isEmpty()
-                || !VariantMatching.nameServicesAlike(input.simulated(), input.measured())) {
+        if (variants < 2 || !comparable || !VariantMatching.nameServicesAlike(input.simulated(), input.measured())) {
             return List.of();
         }
         Optional<String> chosen =
@@ -247,7 +238,6 @@ public final class LiveComparer {
         }
         notes.add("A measure is inside its tolerance if its whole interval is, outside if none of the interval is, and"
                 + " otherwise undecided, as it is without an interval.");
-        notes.addAll(flaws);
         notes.addAll(incomplete);
         variants.stream()
                 .map(OfVariant::againstItself)

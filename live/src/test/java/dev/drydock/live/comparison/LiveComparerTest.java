@@ -70,45 +70,45 @@ class LiveComparerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, false, false", "true, false, true", "true, true, false"})
-    void aFaultThatOnlyTheLiveRunMissedGivesNoVerdict(boolean live, boolean simulated, boolean undecided) {
+    @CsvSource({",, false", "a crash,, true", "a crash, a crash, false", "a crash, a drain, true", ", a drain, false"})
+    void aFaultThatOnlyTheLiveRunMissedGivesNoVerdict(String live, String simulated, boolean undecided) {
         LiveComparison comparison = compare(
                 missing(new Runs(1, 1).run(10), simulated), missing(new Runs(2, 3).run(3), live), Runs.NOTHING_SEEN);
 
-        assertFlawed(comparison, undecided, "A crash had no effect.");
+        assertFlawed(comparison, undecided, "a crash had no effect.");
     }
 
     /** Without a flaw, these runs differ beyond their tolerances. */
     private static void assertFlawed(LiveComparison comparison, boolean flawed, String why) {
         assertThat(comparison.holds()).isFalse();
-        assertThat(comparison.flaw().filter(each -> each.contains(why)).isPresent())
+        assertThat(comparison.variants().getFirst().againstItself().sentence().contains(why))
                 .isEqualTo(flawed);
         assertThat(comparison.variants().getFirst().measures().stream()
                         .noneMatch(each -> each.status() == Status.OUTSIDE))
                 .isEqualTo(flawed);
     }
 
-    private static Runs.Made missing(Runs.Made made, boolean missed) {
+    private static Runs.Made missing(Runs.Made made, String fault) {
         VariantRecord only = made.run().variants().getFirst();
-        List<Verdict> checks = missed ? List.of(Verdict.broken(Checks.COMPLETE, "A crash had no effect.")) : List.of();
-        VariantRecord checked = new VariantRecord(
-                only.settings(),
-                "0",
-                only.trialsDone(),
-                only.summary(),
-                checks,
-                List.of(),
-                only.trials(),
-                only.latencies());
+        List<Verdict> checks =
+                fault == null ? List.of() : List.of(Verdict.broken(Checks.COMPLETE, fault + " had no effect"));
+        VariantRecord checked = VariantRecordBuilder.builder(only)
+                .trials(only.trials().stream()
+                        .map(trial -> trial.withVerdicts(checks))
+                        .toList())
+                .build();
         return new Runs.Made(made.run().withVariants(List.of(checked)), made.blocks());
     }
 
     /** The trials last 60 s, so the simulated ones wait longer. */
     @ParameterizedTest
-    @CsvSource({"0.2, 40, true", "0.2, 20, false", "0, 40, false"})
-    void requestsThatOnlyOneRunWaitsForGiveNoVerdict(double openLive, double slowestSeconds, boolean undecided) {
-        Runs.Made simulated =
-                new Runs(1, 1).with("sojourn.max", slowestSeconds * Runs.SECOND).run(10);
+    @CsvSource({"0.2, 40, 0, true", "0.2, 20, 0, false", "0, 40, 0, false", "0.2, 20, 0.2, true", "0, 20, 0.2, false"})
+    void requestsThatOnlyOneRunWaitsForGiveNoVerdict(
+            double openLive, double slowestSeconds, double errors, boolean undecided) {
+        Runs.Made simulated = new Runs(1, 1)
+                .with("sojourn.max", slowestSeconds * Runs.SECOND)
+                .with(Measures.ERRORS, errors)
+                .run(10);
         Runs.Made live = new Runs(2, 3).with(Measures.UNFINISHED, openLive).run(3);
 
         assertFlawed(compare(simulated, live, Runs.NOTHING_SEEN), undecided, "only one run waited");
@@ -276,6 +276,17 @@ class LiveComparerTest {
         }
         assertThat(variant.named("throughput").orElseThrow().status()).isEqualTo(Status.INSIDE);
         assertThat(variant.kinds().getFirst().distance()).isCloseTo(0.51, within(0.04));
+    }
+
+    @Test
+    void aBusyMachineAloneFailsNoComparison() {
+        RunRecord run = new Runs(2, 1.1).run(3).run();
+        Runs.Made busy = new Runs.Made(run.under(Map.of(Circumstance.BUSY, BUSY)), List.of());
+
+        LiveComparison comparison = compare(new Runs(1, 1).run(10), busy, Runs.NOTHING_SEEN);
+
+        assertThat(comparison.notes()).contains(BUSY);
+        assertThat(comparison.holds()).isTrue();
     }
 
     @Test

@@ -35,7 +35,12 @@ record ModelVerdict(Verdict.Status status, String text, Optional<String> command
         List<LiveMeasure> keys = LiveMeasure.of(live, comparison).stream()
                 .filter(key -> !key.judged().isEmpty())
                 .toList();
-        Optional<String> flaw = comparison.flaw();
+        Optional<String> flaw = comparison.variants().stream()
+                .filter(each -> each.againstItself().status() == Verdict.Status.BROKEN
+                        && each.againstItself().pairs() == 0)
+                .map(each -> (each.settings().isEmpty() ? "" : each.settings() + ": ")
+                        + each.againstItself().sentence())
+                .findFirst();
         if (Circumstance.BUSY.of(live).isPresent()) {
             return undecided("This run does not judge the simulation, because the machine was too busy.");
         } else if (flaw.isPresent()) {

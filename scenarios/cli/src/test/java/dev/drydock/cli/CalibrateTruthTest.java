@@ -330,16 +330,19 @@ class CalibrateTruthTest {
         LiveFiles live = PretendedLiveRun.write(scenario, file("truth", "{}"), folder.resolve("live"), 0);
         assertThat(compare(live, scenario, "{}").status()).isZero();
         RunRecord run = live.folder().read();
-        live.folder()
-                .write(run.withVariants(
-                        List.of(VariantRecordBuilder.builder(run.variants().getFirst())
-                                .verdicts(List.of(Verdict.broken(Checks.COMPLETE, "A fault was missed.")))
-                                .build())));
+        VariantRecord only = run.variants().getFirst();
+        List<Verdict> missed = List.of(Verdict.broken(Checks.COMPLETE, "a fault was missed"));
+        VariantRecord incomplete = VariantRecordBuilder.builder(only)
+                .trials(only.trials().stream()
+                        .map(trial -> trial.withVerdicts(missed))
+                        .toList())
+                .build();
+        live.folder().write(run.withVariants(List.of(incomplete)));
 
-        assertThat(drydock("calibrate", live.folder().path()).err()).containsIgnoringWhitespaces("A fault was missed.");
+        assertThat(drydock("calibrate", live.folder().path()).err()).containsIgnoringWhitespaces("a fault was missed.");
         Done compared = compare(live, scenario, "{}");
         assertThat(compared.status()).as(compared.err()).isEqualTo(1);
-        assertThat(live.comparison().orElseThrow().flaw().orElseThrow()).contains("A fault was missed.");
+        assertThat(compared.out()).containsIgnoringWhitespaces("does not judge the simulation. The live run failed");
     }
 
     @Test
@@ -388,7 +391,8 @@ class CalibrateTruthTest {
         String text = SERVICE.formatted("{ poisson: 30/s }", "{ empirical: a.csv }", "speed: 1", "random")
                 + "sweep: { services.api.work.empirical: [a.csv, b.csv] }";
 
-        assertThat(check(text, "{}", 0)).containsExactly("latency");
+        assertThat(check(text, "services: { api: { balancer: { latency: 2.4ms } } }", 0))
+                .containsExactly("latency");
         LiveFiles live = new LiveFiles(new RunFolder(folder.resolve("live1")));
         assertThat(compare(live, folder.resolve("scenario.yaml"), "{}").err()).isEmpty();
         assertThat(drydock("compare-live", live.folder().path()).err()).isEmpty();
@@ -480,6 +484,13 @@ class CalibrateTruthTest {
                 .containsExactly("jitter", "perMessage", "perRequest");
         String preset = group.replace("disk: { sync: 1ms }", "like: etcd");
         assertThat(check(preset, truth, 0)).containsExactly("jitter", "sync", "perMessage", "perRequest");
+        Path swept = folder.resolve("swept");
+        PretendedLiveRun.write(
+                file("swept", HEAD + preset + "sweep: { nodes.disk: [{ blocking: true }] }"),
+                file("truth", truth),
+                swept,
+                0);
+        assertThat(drydock("calibrate", swept).out()).contains("jitter").doesNotContain("perMessage:", "perRequest:");
         assertThat(check(preset.replace("[]", "[{ at: 4s, slowDisk: all, factor: 4 }]"), truth, 0))
                 .containsExactly("jitter");
     }

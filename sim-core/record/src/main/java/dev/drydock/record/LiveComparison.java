@@ -35,7 +35,7 @@ public record LiveComparison(
 
     /**
      * Returns true if nothing contradicts the model: no measure is outside its tolerance, no ranking is contradicted,
-     * and the two halves of the live trials agree.
+     * and the live trials can be trusted.
      */
     public boolean holds() {
         boolean outside = variants.stream()
@@ -164,8 +164,8 @@ public record LiveComparison(
      * something outside the scenario changed from trial to trial, and the comparison with the model cannot be trusted.
      *
      * @param status {@link Verdict.Status#HELD} if no difference is visible, broken if there is one, undecided if there
-     *     are too few trials
-     * @param pairs number of pairs of trials
+     *     are too few trials; also broken if the live trials were another experiment than the simulated ones
+     * @param pairs number of pairs of trials; 0 in the latter case
      * @param sentence the result in words
      */
     @Json("One half of the live trials beside the other.")

@@ -97,10 +97,12 @@ public final class CalibrateCommand implements Callable<Integer>, StopsImmediate
         Circumstance.BUSY.of(run).ifPresent(busy -> Console.warn(spec.commandLine(), busy));
         run.warnings().forEach(each -> Console.warn(spec.commandLine(), each));
         run.variants().stream()
-                .flatMap(variant -> Verdict.failed(variant.verdicts(), Checks.COMPLETE).stream())
-                .map(check -> "The run failed 'complete', so the model may include that difference. " + check.detail())
-                .distinct()
-                .forEach(each -> Console.warn(spec.commandLine(), each));
+                .flatMap(variant -> variant.trials().stream())
+                .flatMap(trial -> Verdict.failed(trial.verdicts(), Checks.COMPLETE).stream())
+                .findFirst()
+                .ifPresent(check -> Console.warn(
+                        spec.commandLine(),
+                        "The model may be wrong, because the run failed 'complete': " + check.detail() + "."));
         result.missing().forEach(each -> Console.warn(spec.commandLine(), each));
         if (result.entries().isEmpty()) {
             throw new InputException(folder.path() + " contains too few measurements to fit a model");
