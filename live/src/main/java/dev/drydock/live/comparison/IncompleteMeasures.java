@@ -53,7 +53,7 @@ final class IncompleteMeasures {
         VariantRecord hasty = durationNanos < patience ? simulated : measured;
         VariantRecord patient = durationNanos < patience ? measured : simulated;
         // A success after the shorter wait has taken at least as long. Errors have no time, so any of them can be late.
-        boolean endedLate = exceeds(patient, Measures.SOJOURN + ".max", Math.min(durationNanos, patience))
+        boolean endedLate = exceeds(patient, Measures.SOJOURN + ".max", (double) Math.min(durationNanos, patience))
                 || (total(patient, Measures.ERRORS) > total(hasty, Measures.ERRORS)
                         && total(patient, Measures.UNFINISHED) < total(hasty, Measures.UNFINISHED));
         return durationNanos != patience && exceeds(hasty, Measures.UNFINISHED, 0) && endedLate

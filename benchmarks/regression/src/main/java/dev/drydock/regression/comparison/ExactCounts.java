@@ -101,7 +101,7 @@ public final class ExactCounts {
     SortedMap<String, Double> onlyNew() {
         SortedMap<String, Double> only = new TreeMap<>();
         exact(1).forEach(name -> only.put(name, sides.get(1).get(name).low()));
-        exact(0).forEach(only::remove);
+        only.keySet().removeAll(exact(0).toList());
         return only;
     }
 
