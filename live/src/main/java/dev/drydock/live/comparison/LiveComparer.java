@@ -127,7 +127,7 @@ public final class LiveComparer {
             incomplete.add((label.isEmpty() ? "The" : label + ": the")
                     + " live trial was stopped early, so its measures get no interval.");
         }
-        Optional<String> unlike = IncompleteMeasures.whyUnlike(
+        Optional<String> unlike = UnlikeRuns.why(
                         simulated, measured, input.measured().durationOf(measured))
                 .filter(any -> whole);
         comparable &= unlike.isEmpty();

@@ -10,14 +10,13 @@ import dev.drydock.cli.terminal.StopsImmediately;
 import dev.drydock.live.calibration.Calibration;
 import dev.drydock.live.calibration.GroupCalibration;
 import dev.drydock.live.calibration.ModelText;
+import dev.drydock.live.comparison.UnlikeRuns;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
-import dev.drydock.record.Checks;
 import dev.drydock.record.Circumstance;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
-import dev.drydock.record.Verdict;
 import dev.drydock.record.files.LiveFiles;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.wording.Quantities;
@@ -97,12 +96,11 @@ public final class CalibrateCommand implements Callable<Integer>, StopsImmediate
         Circumstance.BUSY.of(run).ifPresent(busy -> Console.warn(spec.commandLine(), busy));
         run.warnings().forEach(each -> Console.warn(spec.commandLine(), each));
         run.variants().stream()
-                .flatMap(variant -> variant.trials().stream())
-                .flatMap(trial -> Verdict.failed(trial.verdicts(), Checks.COMPLETE).stream())
+                .flatMap(UnlikeRuns::misses)
                 .findFirst()
-                .ifPresent(check -> Console.warn(
+                .ifPresent(missed -> Console.warn(
                         spec.commandLine(),
-                        "The model may be wrong, because the run failed 'complete': " + check.detail() + "."));
+                        "The model may be wrong, because the run failed 'complete': " + missed + "."));
         result.missing().forEach(each -> Console.warn(spec.commandLine(), each));
         if (result.entries().isEmpty()) {
             throw new InputException(folder.path() + " contains too few measurements to fit a model");

@@ -1,0 +1,62 @@
+package dev.drydock.live.comparison;
+
+import dev.drydock.live.outcome.TrialData;
+import dev.drydock.record.Checks;
+import dev.drydock.record.Measures;
+import dev.drydock.record.VariantRecord;
+import dev.drydock.record.Verdict;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds differences in how two runs were carried out, which would otherwise be blamed on the model. */
+public final class UnlikeRuns {
+    private static final long SECOND = 1_000_000_000L;
+
+    private UnlikeRuns() {}
+
+    /** Returns why the live trials of a variant were another experiment than the simulated ones; empty if they were not. */
+    static Optional<String> why(VariantRecord simulated, VariantRecord measured, long durationNanos) {
+        List<String> alike = misses(simulated).toList();
+        Optional<String> missed =
+                misses(measured).filter(each -> !alike.contains(each)).findFirst();
+        if (missed.isPresent()) {
+            return missed.map(what -> "The live run failed 'complete' unlike the simulation: " + what + ".");
+        }
+        long patience = TrialData.Served.PATIENCE_NANOS;
+        VariantRecord hasty = durationNanos < patience ? simulated : measured;
+        VariantRecord patient = durationNanos < patience ? measured : simulated;
+        // A success after the shorter wait has taken at least as long. Errors have no time, so any of them can be late.
+        boolean endedLate = exceeds(patient, Measures.SOJOURN + ".max", (double) Math.min(durationNanos, patience))
+                || (total(patient, Measures.ERRORS) > total(hasty, Measures.ERRORS)
+                        && total(patient, Measures.UNFINISHED) < total(hasty, Measures.UNFINISHED));
+        return durationNanos != patience && exceeds(hasty, Measures.UNFINISHED, 0) && endedLate
+                ? Optional.of("Requests were still open long after the load, and only one run waited for them. A live"
+                        + " trial waits " + patience / SECOND
+                        + " s and a simulated one its duration, so set duration to "
+                        + patience / SECOND + "s.")
+                : Optional.empty();
+    }
+
+    /** Returns what each trial that failed {@code complete} has missed. */
+    public static Stream<String> misses(VariantRecord variant) {
+        return variant.trials().stream()
+                .flatMap(trial -> Verdict.failed(trial.verdicts(), Checks.COMPLETE).stream())
+                .map(Verdict::detail);
+    }
+
+    /** Returns the sum of the means of a measure over all services. */
+    private static double total(VariantRecord variant, String measure) {
+        return variant.summary().stream()
+                .filter(each -> each.measure().plainName().equals(measure))
+                .mapToDouble(each -> each.mean().value())
+                .sum();
+    }
+
+    private static boolean exceeds(VariantRecord variant, String measure, double bound) {
+        return variant.summary().stream()
+                .filter(each -> each.measure().plainName().equals(measure))
+                .flatMap(each -> each.samples().stream())
+                .anyMatch(value -> value > bound);
+    }
+}
