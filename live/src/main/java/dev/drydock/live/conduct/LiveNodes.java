@@ -2,6 +2,7 @@ package dev.drydock.live.conduct;
 
 import dev.drydock.live.conduct.RunPlan.Group;
 import dev.drydock.live.outcome.ControllerAction.What;
+import dev.drydock.live.process.ControlPort;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.sim.fault.Damage;
 import dev.drydock.sim.fault.Fault;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -27,7 +29,11 @@ final class LiveNodes implements NodeMeans {
     private final RunLog log;
     private final Runnable readCounters;
     private final Membership membership;
+    private final Map<NodeId, SortedSet<NodeId>> cuts = new TreeMap<>();
     private Consumer<Fault.Network> impaired = worse -> {};
+
+    /** The numbers of the nodes that one node cannot reach, and of those that cannot reach it. */
+    record CutLinks(List<Integer> to, List<Integer> from) {}
 
     /**
      * Finds the means to change the nodes of a group.
@@ -100,7 +106,7 @@ final class LiveNodes implements NodeMeans {
         readCounters.run();
         processes.inParallel(names(nodes), node -> {
             boolean tears = torn && processes.state(node).isUp();
-            processes.kill(node, torn ? "with a torn write" : "");
+            kill(node, torn ? "with a torn write" : "");
             if (tears) {
                 commands.once(node, "/control/tear", Map.of());
             }
@@ -111,9 +117,14 @@ final class LiveNodes implements NodeMeans {
     public void wipe(List<NodeId> nodes) {
         readCounters.run();
         processes.inParallel(names(nodes), node -> {
-            processes.kill(node, "");
+            kill(node, "");
             commands.once(node, "/control/wipe", Map.of());
         });
+    }
+
+    private void kill(String node, String how) {
+        commands.send(node, ControlPort.DYING, Map.of());
+        processes.kill(node, how);
     }
 
     @Override
@@ -121,7 +132,7 @@ final class LiveNodes implements NodeMeans {
         // The process of a halted node still exists.
         processes.inParallel(names(nodes), node -> {
             if (processes.state(node) == State.HALTED) {
-                processes.kill(node, "");
+                kill(node, "");
             }
         });
         processes.startStopped(names(nodes));
@@ -181,17 +192,34 @@ final class LiveNodes implements NodeMeans {
 
     @Override
     public void cut(SortedMap<NodeId, SortedSet<NodeId>> unreachable) {
-        processes.inParallel(
-                unreachable.entrySet(),
-                each -> commands.set(
-                        each.getKey().toString(),
-                        "/control/cut",
-                        Map.of(
-                                "to",
-                                each.getValue().stream().map(NodeId::number).toList())));
+        Map<NodeId, CutLinks> before = new TreeMap<>();
+        nodes().forEach(node -> before.put(node, cutLinks(node)));
+        cuts.putAll(unreachable);
+        processes.inParallel(nodes(), node -> {
+            CutLinks links = cutLinks(node);
+            if (unreachable.containsKey(node) || !links.equals(before.get(node))) {
+                commands.set(node.toString(), "/control/cut", links);
+            }
+        });
         long now = System.nanoTime();
         unreachable.forEach((node, others) ->
                 log.log(now, What.UNREACHABLE, node.toString(), String.join(" ", names(List.copyOf(others)))));
+    }
+
+    private CutLinks cutLinks(NodeId node) {
+        return new CutLinks(
+                nodes().stream()
+                        .filter(to -> isCut(node, to))
+                        .map(NodeId::number)
+                        .toList(),
+                nodes().stream()
+                        .filter(from -> isCut(from, node))
+                        .map(NodeId::number)
+                        .toList());
+    }
+
+    private boolean isCut(NodeId from, NodeId to) {
+        return cuts.containsKey(from) && cuts.get(from).contains(to);
     }
 
     @Override

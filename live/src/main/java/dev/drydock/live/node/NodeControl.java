@@ -44,6 +44,10 @@ final class NodeControl<M> {
                 return null;
             });
         });
+        control.register(ControlPort.DYING, body -> {
+            transport.aboutToStop(true);
+            return null;
+        });
         control.register(ControlPort.HOLD, body -> hold(true));
         control.register(ControlPort.RELEASE, body -> hold(false));
         control.register("/control/cut", this::cut);
@@ -77,19 +81,24 @@ final class NodeControl<M> {
     private Object hold(boolean holds) {
         // Unlike a call, this treats an exception of the protocol as in any other step.
         node.loop().submit(() -> node.hold(holds));
+        transport.aboutToStop(holds);
         return null;
     }
 
     private Object cut(JsonNode body) {
-        Set<Integer> to = new TreeSet<>();
-        for (JsonNode number : required(body, "to")) {
+        transport.cut(nodes(required(body, "to")), nodes(body.path("from")));
+        return null;
+    }
+
+    private Set<Integer> nodes(JsonNode numbers) {
+        Set<Integer> nodes = new TreeSet<>();
+        for (JsonNode number : numbers) {
             if (!number.isInt() || !node.part().peers().containsKey(number.intValue())) {
                 throw new IllegalArgumentException("unknown node number " + number);
             }
-            to.add(number.intValue());
+            nodes.add(number.intValue());
         }
-        transport.cut(to);
-        return null;
+        return nodes;
     }
 
     private Object impair(JsonNode body) {

@@ -39,6 +39,9 @@ public final class ControlPort implements AutoCloseable {
     /** Path that makes a process in a container of its own compile its code for requests; it answers when that is done. */
     public static final String REHEARSE = "/control/rehearse";
 
+    /** Path that announces a kill. */
+    public static final String DYING = "/control/dying";
+
     /** Path that announces a freeze. A node then waits for {@link #RELEASE}. */
     public static final String HOLD = "/control/hold";
 
@@ -82,6 +85,7 @@ public final class ControlPort implements AutoCloseable {
         this.metricsAuthorization = ("Bearer " + metricsToken(token)).getBytes(StandardCharsets.UTF_8);
         this.watchdog = watchdog;
         loop = new Loop("control", InternalErrors::report);
+        register(DYING, body -> null);
         register(HOLD, body -> null);
         register(RELEASE, body -> null);
         try {

@@ -16,6 +16,10 @@ final class DelayQueue {
     private final PreciseTimer timer = new PreciseTimer();
     private long bytes;
     private volatile Thread taker;
+    private volatile boolean early;
+
+    /** True while the taker is busy with the messages that it took last. */
+    private boolean busy;
 
     /** Adds a message; returns false when the queue is full. */
     boolean add(DelayedMessage departure) {
@@ -36,6 +40,22 @@ final class DelayQueue {
             LockSupport.unpark(taker);
         }
         return true;
+    }
+
+    /** Sets whether messages are taken at once, although they are not due. */
+    void takeEarly(boolean isEarly) {
+        early = isEarly;
+        LockSupport.unpark(taker);
+    }
+
+    /** Returns true if no message waits, and the taker has come back for more. */
+    boolean isDrained() {
+        lock.lock();
+        try {
+            return queue.isEmpty() && !busy;
+        } finally {
+            lock.unlock();
+        }
     }
 
     /**
@@ -62,12 +82,13 @@ final class DelayQueue {
         try {
             long now = System.nanoTime();
             int moved = 0;
-            while (!queue.isEmpty() && queue.peek().dueNanos() - now <= 0 && moved < BATCH_BYTES) {
+            while (!queue.isEmpty() && (early || queue.peek().isDue(now)) && moved < BATCH_BYTES) {
                 DelayedMessage due = queue.poll();
                 bytes -= due.bytes().length;
                 moved += due.bytes().length;
                 into.add(due);
             }
+            busy = !into.isEmpty();
             return queue.isEmpty() || queue.peek().dueNanos() - end > 0
                     ? end
                     : queue.peek().dueNanos();

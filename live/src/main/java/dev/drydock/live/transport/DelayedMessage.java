@@ -13,6 +13,10 @@ package dev.drydock.live.transport;
 record DelayedMessage(Class<?> type, byte[] bytes, long handedOverNanos, long dueNanos, long sequence)
         implements Comparable<DelayedMessage> {
 
+    boolean isDue(long nowNanos) {
+        return dueNanos - nowNanos <= 0;
+    }
+
     @Override
     public int compareTo(DelayedMessage other) {
         int byTime = Long.signum(dueNanos - other.dueNanos);

@@ -26,28 +26,36 @@ final class OutgoingConnection {
     }
 
     /**
-     * Sends messages in as few frames as possible, or an empty frame if there are none. Records each message's actual
-     * delay.
+     * Sends messages in as few frames as possible, or an empty frame if there are none. Records the actual delay of
+     * each message that is due, and marks the others as early.
      */
     void write(List<DelayedMessage> messages, Timings added, MessageCounts traffic) throws IOException {
+        long now = System.nanoTime();
         int begun = 0;
         for (int place = 0; place < messages.size(); place++) {
             DelayedMessage message = messages.get(place);
             if (!writer.hasRoom(message.bytes().length)) {
-                send(messages.subList(begun, place), added, traffic);
+                send(messages.subList(begun, place), now, added, traffic);
                 begun = place;
             }
-            writer.add(message.handedOverNanos(), message.bytes());
+            if (message.isDue(now)) {
+                writer.add(message.handedOverNanos(), message.bytes());
+            } else {
+                writer.addEarly(message.dueNanos(), message.bytes());
+            }
         }
-        send(messages.subList(begun, messages.size()), added, traffic);
+        send(messages.subList(begun, messages.size()), now, added, traffic);
     }
 
-    private void send(List<DelayedMessage> messages, Timings added, MessageCounts traffic) throws IOException {
+    private void send(List<DelayedMessage> messages, long takenNanos, Timings added, MessageCounts traffic)
+            throws IOException {
         int frame = writer.seal();
         long now = System.nanoTime();
         writer.send();
         for (DelayedMessage message : messages) {
-            added.add(now - message.handedOverNanos());
+            if (message.isDue(takenNanos)) {
+                added.add(now - message.handedOverNanos());
+            }
             frame -= Frames.MESSAGE_HEADER + message.bytes().length;
         }
         if (!messages.isEmpty()) {

@@ -132,6 +132,16 @@ final class PeerLink implements AutoCloseable {
         impairment = now;
     }
 
+    /** Sets whether messages are written at once, for the peer to hold until they are due. */
+    void writeEarly(boolean early) {
+        queue.takeEarly(early);
+    }
+
+    /** Returns true if no message waits for a peer that is connected. */
+    boolean hasWrittenAll() {
+        return !isConnected() || queue.isDrained();
+    }
+
     boolean isConnected() {
         return current != null;
     }

@@ -2,12 +2,10 @@ package dev.drydock.live.transport;
 
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.LinkPlan;
-import dev.drydock.live.process.Timings;
 import dev.drydock.live.wire.Codec;
 import dev.drydock.live.wire.Frames;
 import dev.drydock.live.wire.Handshake;
 import dev.drydock.live.wire.Identity;
-import dev.drydock.record.LiveRecord.Kind;
 import dev.drydock.record.LiveRecord.Sampled;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -20,6 +18,7 @@ import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Connects the nodes of a group over TCP. Each node has one connection to each other, which carries messages one way
@@ -32,14 +31,18 @@ import java.util.TreeSet;
 public final class TcpTransport<M> implements Transport<M> {
     private static final int BACKLOG = 128;
 
+    /** How long a stop waits for a peer that does not read. */
+    private static final long STOP_PATIENCE_NANOS = 20_000_000;
+
+    private static final long LOOK_NANOS = 100_000;
+
     private final Codec<M> codec;
-    private final Receiver<M> receiver;
     private final MessageCounts traffic = new MessageCounts();
     private final ConnectionTimeouts watch;
     private final RefusalLog refusalLog;
     private final PeerListener acceptor;
     private final SortedMap<Integer, PeerLink> links = new TreeMap<>();
-    private final SortedMap<Integer, Timings> oneWay = new TreeMap<>();
+    private final SortedMap<Integer, PeerArrivals<M>> arrivals = new TreeMap<>();
 
     /** The last encoded message, because a message is often sent to several nodes in turn. */
     private volatile Encoded latest = new Encoded(null, new byte[0]);
@@ -63,7 +66,6 @@ public final class TcpTransport<M> implements Transport<M> {
             throws IOException {
         this.watch = new ConnectionTimeouts(limits);
         this.codec = codec;
-        this.receiver = receiver;
         this.refusalLog = new RefusalLog(refusals);
         Handshake handshake = new Handshake(new Identity(
                 plan.self(),
@@ -71,11 +73,12 @@ public final class TcpTransport<M> implements Transport<M> {
                 new Identity.Language(plan.run(), plan.protocol(), codec.schema()),
                 plan.security()));
         ServerSocket server = listen(plan.peers().get(plan.self()).socketAddress());
-        this.acceptor = new PeerListener(server, handshake, watch, refusalLog, this::arrivals);
+        this.acceptor = new PeerListener(server, handshake, watch, refusalLog, arrivals::get);
         SplittableRandom seeds = new SplittableRandom(plan.seed());
         for (Map.Entry<Integer, Address> peer : plan.peers().entrySet()) {
             if (peer.getKey() != plan.self()) {
                 addLink(plan, peer.getKey(), handshake, seeds.split());
+                arrivals.put(peer.getKey(), new PeerArrivals<>(peer.getKey(), plan.self(), codec, receiver));
             }
         }
         watch.start();
@@ -88,7 +91,6 @@ public final class TcpTransport<M> implements Transport<M> {
         Dialer dialer = new Dialer(peer, plan.peers().get(peer), handshake, watch, refusalLog, random.nextLong());
         Shaper shaper = new Shaper(linkPlan, random, System.nanoTime());
         links.put(peer, new PeerLink("n" + plan.self() + "->n" + peer, shaper, dialer, traffic));
-        oneWay.put(peer, new Timings(Kind.ONE_WAY, "n" + peer + "->n" + plan.self()));
     }
 
     static ServerSocket listen(InetSocketAddress at) throws IOException {
@@ -96,14 +98,6 @@ public final class TcpTransport<M> implements Transport<M> {
         server.setReuseAddress(true);
         server.bind(at, BACKLOG);
         return server;
-    }
-
-    private Frames.Listener arrivals(int peer) {
-        Timings times = oneWay.get(peer);
-        return (handedOverNanos, bytes) -> {
-            times.add(System.nanoTime() - handedOverNanos);
-            receiver.received(peer, codec.decode(bytes));
-        };
     }
 
     /**
@@ -138,13 +132,27 @@ public final class TcpTransport<M> implements Transport<M> {
     }
 
     @Override
-    public void cut(Set<Integer> nodes) {
-        links.forEach((peer, link) -> link.cut(nodes.contains(peer)));
+    public void cut(Set<Integer> to, Set<Integer> from) {
+        links.forEach((peer, link) -> link.cut(to.contains(peer)));
+        arrivals.forEach((peer, link) -> link.cut(from.contains(peer)));
     }
 
     @Override
     public void impair(Impairment impairment) {
         links.values().forEach(link -> link.impair(impairment));
+    }
+
+    @Override
+    public void aboutToStop(boolean stops) {
+        links.values().forEach(link -> link.writeEarly(stops));
+        long until = System.nanoTime() + STOP_PATIENCE_NANOS;
+        while (stops && !hasWrittenAll() && until - System.nanoTime() > 0) {
+            LockSupport.parkNanos(LOOK_NANOS);
+        }
+    }
+
+    boolean hasWrittenAll() {
+        return links.values().stream().allMatch(PeerLink::hasWrittenAll);
     }
 
     /** Returns the peers to which this node is connected. */
@@ -165,7 +173,7 @@ public final class TcpTransport<M> implements Transport<M> {
     public List<Sampled> measured() {
         List<Sampled> measured = new ArrayList<>();
         links.values().forEach(link -> measured.addAll(link.measured()));
-        oneWay.values().forEach(times -> measured.add(times.sampled()));
+        arrivals.values().forEach(from -> measured.add(from.oneWay().sampled()));
         measured.removeIf(sampled -> sampled.count() == 0);
         return measured;
     }
@@ -173,7 +181,7 @@ public final class TcpTransport<M> implements Transport<M> {
     /** Discards the timings so far; counters continue. */
     public void forget() {
         links.values().forEach(PeerLink::forget);
-        oneWay.values().forEach(Timings::forget);
+        arrivals.values().forEach(from -> from.oneWay().forget());
     }
 
     /**
@@ -190,6 +198,7 @@ public final class TcpTransport<M> implements Transport<M> {
     @Override
     public void close() {
         acceptor.close();
+        arrivals.values().forEach(PeerArrivals::loseHeld);
         links.values().forEach(PeerLink::close);
         watch.close();
     }

@@ -13,11 +13,20 @@ public interface Transport<M> extends AutoCloseable {
     /** Sends a message to another node. */
     void send(int to, M message);
 
-    /** Drops all messages to these nodes from now on, and none to others. */
-    void cut(Set<Integer> nodes);
+    /**
+     * Replaces the set of cut links. A sender drops its own messages, so {@code from} matters only for those of a node that
+     * has {@linkplain #aboutToStop stopped}.
+     */
+    void cut(Set<Integer> to, Set<Integer> from);
 
     /** Replaces the impairment of every link. */
     void impair(Impairment impairment);
+
+    /**
+     * Sets whether this node is about to be killed or frozen. The messages that it has sent must still arrive then, so a
+     * transport that delays them passes them on to their receivers.
+     */
+    default void aboutToStop(boolean stops) {}
 
     @Override
     void close();

@@ -93,14 +93,19 @@ public final class FrameReader {
             if (frame.remaining() < Frames.MESSAGE_HEADER) {
                 throw new MalformedException("a frame ends in the middle of a message's header");
             }
-            int length = frame.getInt();
-            long handedOverNanos = frame.getLong();
-            if (length < 0 || length > frame.remaining()) {
+            int marked = frame.getInt();
+            int length = marked & ~Frames.EARLY;
+            long nanos = frame.getLong();
+            if (length > frame.remaining()) {
                 throw new MalformedException("a message is longer than its frame");
             }
             ByteBuffer message = frame.slice(frame.position(), length);
             frame.position(frame.position() + length);
-            listener.message(handedOverNanos, message);
+            if (marked == length) {
+                listener.message(nanos, message);
+            } else {
+                listener.early(nanos, message);
+            }
         }
     }
 

@@ -32,11 +32,20 @@ public final class FrameWriter {
      * @throws IllegalArgumentException when it does not fit
      */
     public void add(long handedOverNanos, byte[] message) {
+        add(0, handedOverNanos, message);
+    }
+
+    /** Like {@link #add}, for a message that the receiver has to hold until it is due. */
+    public void addEarly(long dueNanos, byte[] message) {
+        add(Frames.EARLY, dueNanos, message);
+    }
+
+    private void add(int mark, long nanos, byte[] message) {
         if (!hasRoom(message.length)) {
             throw new IllegalArgumentException("a message of " + message.length + " bytes does not fit into the frame");
         }
         ensure(Frames.MESSAGE_HEADER + message.length);
-        buffer.putInt(message.length).putLong(handedOverNanos).put(message);
+        buffer.putInt(mark | message.length).putLong(nanos).put(message);
     }
 
     /** Completes the current frame and returns its size. */

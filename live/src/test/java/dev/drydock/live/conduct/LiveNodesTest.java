@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class LiveNodesTest {
     private static final NodeSelector FIRST = new NodeSelector.Named(List.of("n1"));
+    private static final NodeSelector SECOND = new NodeSelector.Named(List.of("n2"));
 
     private final InjectedFaults played = new InjectedFaults(List.of(new NodeId(1), new NodeId(2)));
     private ActiveFaults faults;
@@ -68,6 +69,16 @@ class LiveNodesTest {
         assertThat(cut("n1")).isEqualTo("[]");
         assertThat(loss("n1")).isZero();
         assertThat(slowness("n1")).isEqualTo(1);
+    }
+
+    @Test
+    void aNodeLearnsWhoCannotReachIt() {
+        Runnable joined = begin(new Fault.OneWay(FIRST, SECOND));
+        assertThat(played.ports.lastBody("n2", "/control/cut")).hasToString("{\"to\":[],\"from\":[1]}");
+
+        joined.run();
+
+        assertThat(played.ports.lastBody("n2", "/control/cut")).hasToString("{\"to\":[],\"from\":[]}");
     }
 
     @Test

@@ -126,7 +126,7 @@ final class LiveNode implements DriverContract.DrivenNode, NodeJournal, Transpor
     }
 
     @Override
-    public void cut(Set<Integer> nodes) {}
+    public void cut(Set<Integer> nodes, Set<Integer> from) {}
 
     @Override
     public void impair(Impairment impairment) {}

@@ -26,7 +26,7 @@ final class MemoryNetwork {
             }
 
             @Override
-            public void cut(Set<Integer> nodes) {
+            public void cut(Set<Integer> nodes, Set<Integer> from) {
                 away = new TreeSet<>(nodes);
             }
 

@@ -3,6 +3,7 @@ package dev.drydock.live.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.drydock.live.plan.Delays;
 import dev.drydock.live.plan.LinkPlan;
 import dev.drydock.live.plan.Security;
 import dev.drydock.live.transport.TestMessage.Say;
@@ -85,12 +86,12 @@ class TcpTransportTest {
     @Test
     void aCutIsOneWay() throws IOException {
         try (Nodes nodes = Nodes.running(3, LinkPlan.BARE)) {
-            nodes.node(1).cut(Set.of(2));
+            nodes.node(1).cut(Set.of(2), Set.of());
             nodes.node(1).send(2, Say.of(12));
             nodes.node(1).send(3, Say.of(13));
             nodes.node(2).send(1, Say.of(21));
             Nodes.await(() -> nodes.heard.size() == 2);
-            nodes.node(1).cut(Set.of(3));
+            nodes.node(1).cut(Set.of(3), Set.of());
             nodes.node(1).send(3, Say.of(14));
             nodes.node(1).send(2, Say.of(15));
             Nodes.await(() -> nodes.heard.size() == 3);
@@ -99,6 +100,45 @@ class TcpTransportTest {
             assertThat(nodes.numbers(2)).containsExactly(15L);
             assertThat(nodes.numbers(3)).containsExactly(13L);
             assertThat(nodes.node(1).counters()).containsEntry("lost.Say", 2L);
+        }
+    }
+
+    private static LinkPlan delayed(long nanos) {
+        return new LinkPlan(Delays.of(nanos), 0, 0, 0, Delays.NONE, 0, true);
+    }
+
+    @Test
+    void theMessagesOfANodeThatStopsStillArriveWhenTheyAreDue() throws IOException {
+        long delay = 300_000_000;
+        try (Nodes nodes = Nodes.running(2, delayed(delay))) {
+            long sent = System.nanoTime();
+            LongStream.range(0, 50).forEach(number -> nodes.node(1).send(2, Say.of(number)));
+            nodes.node(1).aboutToStop(true);
+            LongStream.range(50, 100).forEach(number -> nodes.node(1).send(2, Say.of(number)));
+            Nodes.await(nodes.node(1)::hasWrittenAll);
+            nodes.node(1).close();
+            Nodes.await(() -> nodes.heard.size() == 100);
+
+            assertThat(nodes.numbers(2))
+                    .isEqualTo(LongStream.range(0, 100).boxed().toList());
+            assertThat(nodes.heard).allMatch(each -> each.nanos() - sent >= delay);
+        }
+    }
+
+    @Test
+    void aNodeThatResumesDelaysItsOwnMessagesAgainAndKeepsTheirOrder() throws IOException {
+        try (Nodes nodes = Nodes.running(2, delayed(20_000_000))) {
+            for (long number = 0; number < 2_000; number++) {
+                if (number % 100 == 0) {
+                    nodes.node(1).aboutToStop(number % 200 == 0);
+                }
+                nodes.node(1).send(2, Say.of(number));
+            }
+            Nodes.await(() -> nodes.heard.size() == 2_000);
+
+            assertThat(nodes.numbers(2))
+                    .isEqualTo(LongStream.range(0, 2_000).boxed().toList());
+            Nodes.await(() -> nodes.delaysAdded(1) >= 100);
         }
     }
 

@@ -144,18 +144,18 @@ final class GroupMembers {
         return links;
     }
 
-    /** A sentence if nodes stop while many of their messages wait in them for the planned delay. */
+    /** A sentence for a real system, if its nodes freeze while many of their messages wait for the planned delay. */
     Optional<String> warning() {
         long longest = spec.group().nodes().stream()
                 .flatMap(node -> links(node).values().stream())
                 .mapToLong(link -> link.delay().median())
                 .max()
                 .orElse(0);
-        boolean stops = spec.faults().stream()
+        boolean freezes = spec.faults().stream()
                 .flatMap(fault -> FaultTraits.of(fault).stream())
-                .anyMatch(traits -> traits.has(Effect.STOPS_NODES) || traits.has(Effect.FREEZES_NODES));
-        return stops && longest >= LONG_DELAY_NANOS
-                ? Optional.of("A live node delays its own messages, so a crash or pause also stops those of its last "
+                .anyMatch(traits -> traits.has(Effect.FREEZES_NODES));
+        return freezes && longest >= LONG_DELAY_NANOS
+                ? Optional.of("A real system's node delays its own messages, so a pause also holds those of its last "
                         + longest / 1_000_000 + " ms. Simulated ones still arrive.")
                 : Optional.empty();
     }

@@ -271,7 +271,7 @@ final class LiveTrialPlan {
     List<String> warnings() {
         return Stream.of(
                         containers.stream().flatMap(each -> each.warnings().stream()),
-                        group.stream().flatMap(each -> each.warning().stream()),
+                        group.filter(any -> store.isPresent()).flatMap(GroupMembers::warning).stream(),
                         services.stream().flatMap(each -> each.warning().stream()),
                         KeyWarnings.of(spec, options, store.isPresent() || registry.isPresent()).stream())
                 .flatMap(some -> some)

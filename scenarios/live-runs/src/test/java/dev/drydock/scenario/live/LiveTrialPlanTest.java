@@ -245,17 +245,6 @@ class LiveTrialPlanTest {
         assertThat(new LiveTrialPlan(spec, 1, OPTIONS).warnings()).hasSize(warnings);
     }
 
-    @ParameterizedTest
-    @CsvSource({"80ms, crash, 1", "80ms, pause, 1", "80ms, isolate, 0", "10ms, crash, 0"})
-    void messagesThatStopWithTheirSenderGetAWarning(String latency, String fault, int warnings) {
-        TrialSpec spec = LiveTrialPlans.spec(
-                "network: { latency: " + latency + " }",
-                "nodes: { group: { protocol: raft } }",
-                "faults: [{ at: 1s, " + fault + ": n1 }]");
-
-        assertThat(new LiveTrialPlan(spec, 1, OPTIONS).warnings()).hasSize(warnings);
-    }
-
     @Test
     void aDiskCapacityIsIgnoredWithAWarning() {
         String group = "nodes: { group: { protocol: raft }, disk: { %s } }";

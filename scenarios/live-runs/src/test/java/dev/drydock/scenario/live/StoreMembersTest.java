@@ -24,6 +24,7 @@ import dev.drydock.record.Action;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
 import dev.drydock.sim.random.RandomStream;
+import dev.drydock.trial.TrialSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,6 +89,19 @@ class StoreMembersTest {
 
         assertThat(etcd.warnings(List.of(new Attempted(write, 9, 1, List.of(new FailedAttempts(how, 0, 9, 0))))))
                 .hasSize(warnings);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"80ms, pause, 1", "80ms, crash, 0", "80ms, isolate, 0", "10ms, pause, 0"})
+    void messagesThatFreezeWithTheirSenderGetAWarning(String latency, String fault, int warnings) {
+        TrialSpec spec = LiveTrialPlans.spec(
+                NODES, WORKLOAD, "network: { latency: " + latency + " }", "faults: [{ at: 1s, " + fault + ": n1 }]");
+
+        assertThat(new LiveTrialPlan(spec, 1, options("etcd", Map.of(), true)).warnings())
+                .filteredOn(warning -> warning.contains("delays its own messages"))
+                .hasSize(warnings);
+        assertThat(new LiveTrialPlan(spec, 1, LiveTrialPlanTest.OPTIONS).warnings())
+                .isEmpty();
     }
 
     @Test
