@@ -6,6 +6,7 @@ import dev.drydock.live.plan.Plans;
 import dev.drydock.record.LiveRecord;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +54,22 @@ final class CounterLog {
 
     /** Reads the counters of all running processes in parallel. Does not wait for slow ones. */
     void read() {
-        List<Thread> threads = processes.names().stream()
+        readAll(processes.names());
+    }
+
+    /**
+     * Reads the counters before a fault hits these processes. It waits only for them, and leaves out the others' timings,
+     * because the fault is late by as long as this takes.
+     */
+    void readBeforeFault(Collection<String> hit) {
+        readAll(hit);
+        processes.names().stream()
+                .filter(name -> !hit.contains(name) && !loads.contains(name))
+                .forEach(name -> processes.beside(() -> read(name, false)));
+    }
+
+    private void readAll(Collection<String> names) {
+        List<Thread> threads = names.stream()
                 .map(name -> processes.beside(() -> read(name, true)))
                 .toList();
         try {

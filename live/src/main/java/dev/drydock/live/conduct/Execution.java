@@ -135,7 +135,8 @@ final class Execution {
         List<LiveServers> services = new ArrayList<>();
         // Not yet, because those at time 0 begin at once.
         world.timer(() -> plan.serverFaults().forEach((service, faults) -> {
-                    services.add(new LiveServers(service, plan.members(), processes, logbook, counting::read));
+                    services.add(
+                            new LiveServers(service, plan.members(), processes, logbook, counting::readBeforeFault));
                     faults.start(world, services.getLast(), logbook);
                 }))
                 .arm(0);
@@ -178,7 +179,8 @@ final class Execution {
     }
 
     private LiveOperator start(Group group, RunWorld world) {
-        LiveNodes liveNodes = new LiveNodes(group, generators.storeClients(), processes, logbook, counting::read);
+        LiveNodes liveNodes =
+                new LiveNodes(group, generators.storeClients(), processes, logbook, counting::readBeforeFault);
         group.faults().start(world, liveNodes, logbook);
         LiveOperator operator = new LiveOperator(
                 world, group.agenda(), liveNodes, observer(liveNodes), clients(group), group.operator(), control);

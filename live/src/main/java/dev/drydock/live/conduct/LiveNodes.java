@@ -27,7 +27,7 @@ final class LiveNodes implements NodeMeans {
     private final Processes processes;
     private final ProcessCommands commands;
     private final RunLog log;
-    private final Runnable readCounters;
+    private final Consumer<List<String>> readCounters;
     private final Membership membership;
     private final Map<NodeId, SortedSet<NodeId>> cuts = new TreeMap<>();
     private Consumer<Fault.Network> impaired = worse -> {};
@@ -39,9 +39,9 @@ final class LiveNodes implements NodeMeans {
      * Finds the means to change the nodes of a group.
      *
      * @param clients names of the processes that use the same network, which network faults therefore affect too
-     * @param readCounters reads the counters of all processes; runs before nodes are killed or paused and cannot report them
+     * @param readCounters gets the nodes that are about to be killed or paused, and cannot report their counters then
      */
-    LiveNodes(Group group, List<String> clients, Processes processes, RunLog log, Runnable readCounters) {
+    LiveNodes(Group group, List<String> clients, Processes processes, RunLog log, Consumer<List<String>> readCounters) {
         this.group = group;
         this.clients = clients;
         this.processes = processes;
@@ -103,7 +103,7 @@ final class LiveNodes implements NodeMeans {
 
     @Override
     public void crash(List<NodeId> nodes, boolean torn) {
-        readCounters.run();
+        readCounters.accept(names(nodes));
         processes.inParallel(names(nodes), node -> {
             boolean tears = torn && processes.state(node).isUp();
             kill(node, torn ? "with a torn write" : "");
@@ -115,7 +115,7 @@ final class LiveNodes implements NodeMeans {
 
     @Override
     public void wipe(List<NodeId> nodes) {
-        readCounters.run();
+        readCounters.accept(names(nodes));
         processes.inParallel(names(nodes), node -> {
             kill(node, "");
             commands.once(node, "/control/wipe", Map.of());
@@ -146,7 +146,7 @@ final class LiveNodes implements NodeMeans {
 
     @Override
     public void pause(List<NodeId> nodes) {
-        readCounters.run();
+        readCounters.accept(names(nodes));
         processes.inParallel(names(nodes), processes::pause);
     }
 

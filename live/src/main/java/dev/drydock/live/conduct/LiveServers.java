@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -31,7 +32,7 @@ final class LiveServers implements ServerMeans {
 
     private final Processes processes;
     private final RunLog log;
-    private final Runnable readCounters;
+    private final Consumer<List<String>> readCounters;
     /** Conditions of the servers that faults have changed. */
     private final SortedMap<Integer, Condition> conditions = new TreeMap<>();
 
@@ -44,9 +45,14 @@ final class LiveServers implements ServerMeans {
     /**
      * Finds the servers of a service among the members of a run.
      *
-     * @param readCounters reads the counters of all processes; runs before every change
+     * @param readCounters gets the servers that are about to change
      */
-    LiveServers(String service, List<Member> members, Processes processes, RunLog log, Runnable readCounters) {
+    LiveServers(
+            String service,
+            List<Member> members,
+            Processes processes,
+            RunLog log,
+            Consumer<List<String>> readCounters) {
         this.servers = members.stream()
                 .filter(member -> member.part() instanceof ServerPart server
                         && server.service().equals(service))
@@ -70,7 +76,9 @@ final class LiveServers implements ServerMeans {
 
     @Override
     public void change(SortedMap<Integer, Condition> changed) {
-        readCounters.run();
+        readCounters.accept(changed.keySet().stream()
+                .map(number -> servers.get(number).name())
+                .toList());
         Map<Integer, Condition> previous = Map.copyOf(conditions);
         relist(changed);
         logStates(changed, false);
@@ -200,7 +208,7 @@ final class LiveServers implements ServerMeans {
                 // Callers will give its requests up, and only the server knows how much work that wastes.
                 ProcessCommands commands = processes.commands();
                 commands.between(server, () -> commands.send(server, "/control/silence", Map.of()));
-                readCounters.run();
+                readCounters.accept(List.of(server));
             }
             // The whole machine dies.
             processes.inParallel(

@@ -10,6 +10,8 @@ import dev.drydock.record.LiveRecord.Sampled;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -48,6 +50,30 @@ class CounterLogTest {
 
             assertThat(log.read("s1", true)).isEqualTo(!state.equals("killed"));
             assertThat(log.sampled()).isEmpty();
+        }
+    }
+
+    @Test
+    void aFaultWaitsOnlyForTheProcessesThatItHits() throws Exception {
+        try (ControlPorts ports = new ControlPorts()) {
+            Map<String, Boolean> withTimings = new ConcurrentHashMap<>();
+            CompletableFuture<Object> late = new CompletableFuture<>();
+            for (String name : List.of("s1", "s2")) {
+                ports.add(name, List.of());
+                ports.register(name, "/control/measured", body -> {
+                    withTimings.put(name, body.path("timings").asBoolean());
+                    return name.equals("s1") ? Map.of() : late.join();
+                });
+                ports.processes.awaitReady(name, System.nanoTime() + HangGuard.NANOS);
+            }
+            CounterLog log = new CounterLog(ports.processes, List.of());
+
+            log.readBeforeFault(List.of("s1"));
+            assertThat(log.counted()).map(CounterReading::process).containsExactly("s1");
+            late.complete(Map.of());
+            HangGuard.await("the other reading", () -> log.counted().size() == 2);
+
+            assertThat(withTimings).isEqualTo(Map.of("s1", true, "s2", false));
         }
     }
 

@@ -35,7 +35,7 @@ public final class InjectedFaults implements AutoCloseable {
         for (String node : group.names()) {
             ports.add(node, paths);
         }
-        return new LiveNodes(group, List.of(), ports.processes, ports.logbook, () -> {});
+        return new LiveNodes(group, List.of(), ports.processes, ports.logbook, hit -> {});
     }
 
     /** Starts the nodes, and schedules their faults in this world. */

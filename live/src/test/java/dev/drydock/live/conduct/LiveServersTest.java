@@ -70,8 +70,10 @@ class LiveServersTest {
         servers = new LiveServers("api", members, ports.processes, ports.logbook, this::readCounters);
     }
 
-    private void readCounters() {
-        if (ports.processes.isRunning("api-s1") && ports.lastBody("api-s1", "/control/silence") != null) {
+    private void readCounters(List<String> hit) {
+        if (hit.contains("api-s1")
+                && ports.processes.isRunning("api-s1")
+                && ports.lastBody("api-s1", "/control/silence") != null) {
             countedLosses = true;
         }
     }

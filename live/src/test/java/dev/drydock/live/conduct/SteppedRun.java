@@ -54,10 +54,10 @@ public final class SteppedRun implements AutoCloseable {
         processes.names().forEach(name -> processes.commands().begin(name, began, HangGuard.NANOS));
         plan.group()
                 .ifPresent(group ->
-                        group.faults().start(clock, new LiveNodes(group, List.of(), processes, log, () -> {}), log));
+                        group.faults().start(clock, new LiveNodes(group, List.of(), processes, log, hit -> {}), log));
         plan.serverFaults()
                 .forEach((service, faults) ->
-                        faults.start(clock, new LiveServers(service, plan.members(), processes, log, () -> {}), log));
+                        faults.start(clock, new LiveServers(service, plan.members(), processes, log, hit -> {}), log));
     }
 
     /** Applies the faults up to this time, and checks that none was missed. */
