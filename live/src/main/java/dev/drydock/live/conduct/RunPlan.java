@@ -61,6 +61,7 @@ public record RunPlan(
      * @param agenda the operator's tasks
      * @param operator its links to the nodes
      * @param electsFirst true if the load only begins once the nodes have a leader, as it always does with a real system
+     * @param lingerNanos how long the load waits once the group has a leader
      * @param learners nodes besides the members that receive the log
      */
     public record Group(
@@ -72,6 +73,7 @@ public record RunPlan(
             Agenda agenda,
             StoreLoadPart.Site operator,
             boolean electsFirst,
+            long lingerNanos,
             List<NodeId> learners) {
         public Group {
             nodes = List.copyOf(nodes);

@@ -9,6 +9,7 @@ import dev.drydock.live.system.SystemProcess;
 import dev.drydock.record.course.LeaderPatience;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -64,6 +65,7 @@ record RunUp(
         if (comesTrue(start + LeaderPatience.nanos(false), () -> processes.hasRoles(nodes))) {
             comesTrue(start + LeaderPatience.nanos(true), () -> processes.leader(nodes) != null);
         }
+        linger();
         Optional.ofNullable(processes.leader(nodes))
                 .ifPresent(leader -> generators.tellLeader(nodes.indexOf(leader) + 1));
         // What the election has cost is no part of the trial.
@@ -79,6 +81,11 @@ record RunUp(
         new Settling(processes, nodes, store.name(), System.nanoTime() + READY_PATIENCE + 4 * store.timeoutNanos())
                 .awaitLeader();
         generators.warmUp();
+        linger();
+    }
+
+    private void linger() throws InterruptedException {
+        TimeUnit.NANOSECONDS.sleep(plan.group().map(Group::lingerNanos).orElse(0L));
     }
 
     String whyNotReady(String name) {

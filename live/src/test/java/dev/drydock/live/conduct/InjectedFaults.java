@@ -23,7 +23,7 @@ public final class InjectedFaults implements AutoCloseable {
 
     /** Creates a group with these members and no planned faults. */
     InjectedFaults(List<NodeId> nodes) {
-        this(new Group(nodes, nodes, nodes.size(), InjectedFaults::number, null, null, null, false, List.of()));
+        this(new Group(nodes, nodes, nodes.size(), InjectedFaults::number, null, null, null, false, 0, List.of()));
     }
 
     /** Starts the nodes. */

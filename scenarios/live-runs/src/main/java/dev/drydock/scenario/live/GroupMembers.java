@@ -1,5 +1,6 @@
 package dev.drydock.scenario.live;
 
+import dev.drydock.engine.Phase;
 import dev.drydock.live.conduct.Member;
 import dev.drydock.live.conduct.RunPlan;
 import dev.drydock.live.fleet.ProcessAddress;
@@ -11,6 +12,7 @@ import dev.drydock.live.plan.Plans;
 import dev.drydock.live.plan.Security;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.TimeRange;
 import dev.drydock.sim.cluster.ClusterSpec;
 import dev.drydock.sim.cluster.GroupSpec;
 import dev.drydock.sim.cluster.ProtocolSpec;
@@ -35,6 +37,8 @@ final class GroupMembers {
 
     /** Shortest delay between nodes that gets a {@link #warning}. */
     private static final long LONG_DELAY_NANOS = 50_000_000;
+
+    private static final long LONGEST_LINGER_NANOS = 60_000_000_000L;
 
     private final ClusterSpec spec;
     private final Member.Limits limits;
@@ -64,7 +68,24 @@ final class GroupMembers {
                 new Agenda(spec.operator(), spec.measure().durationNanos(), streams::stream),
                 StoreLoadPlan.site(spec, spec.group().places().getFirst(), false),
                 spec.measure().startsRunning() && spec.group().protocol().electsLeader(),
+                lingerNanos(streams),
                 spec.group().protocol().learners());
+    }
+
+    /**
+     * Draws how long the load waits once there is a leader. Its heartbeats and quorum checks count from its election, so faults would
+     * otherwise meet them at one phase in every trial.
+     */
+    private long lingerNanos(RandomStreams streams) {
+        long timeout = spec.group()
+                .protocol()
+                .tuning()
+                .timeout()
+                .map(TimeRange::maxNanos)
+                .orElse(0L);
+        return spec.faults().isEmpty()
+                ? 0
+                : Phase.draw(streams.stream("phases/heartbeats"), Math.min(timeout, LONGEST_LINGER_NANOS));
     }
 
     /** Names of the initial members. */

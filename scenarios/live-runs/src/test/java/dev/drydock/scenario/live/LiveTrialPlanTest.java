@@ -345,4 +345,17 @@ class LiveTrialPlanTest {
         assertThatThrownBy(() -> system(", shards: 4", "")).hasMessageContaining("remove nodes.group.shards");
         assertThatThrownBy(() -> system("", ", fanOut: 600")).hasMessageContaining("at most 512, not 600");
     }
+
+    @Test
+    void faultsMeetALeadersTimersAtAnyPhase() {
+        String nodes = "nodes: { group: { protocol: raft }, raft: { electionTimeout: 1s..2s } }";
+        TrialSpec spec = LiveTrialPlans.spec(nodes, "faults: [{ at: 1s, crash: leader }]");
+
+        assertThat(IntStream.range(0, 40)
+                        .mapToObj(seed -> planned(new LiveTrialPlan(spec, seed, OPTIONS)))
+                        .map(plan -> plan.group().orElseThrow().lingerNanos() / 500_000_000))
+                .containsOnly(0L, 1L, 2L, 3L);
+        assertThat(planned(LiveTrialPlans.spec(nodes)).group().orElseThrow().lingerNanos())
+                .isZero();
+    }
 }
