@@ -130,8 +130,12 @@ final class Execution {
         progress.accept("running for " + window.durationNanos() / SECOND + " s");
         RunWorld world = new RunWorld(start, plan.streams());
         logbook.follow(world::instant);
+        Optional<LiveNodes> liveNodes = plan.group()
+                .map(group ->
+                        new LiveNodes(group, generators.storeClients(), processes, logbook, counting::readBeforeFault));
         // First, so that a registry's leader is gone when a server crashes at the same instant.
-        Optional<LiveOperator> operator = plan.group().map(group -> start(group, world));
+        Optional<LiveOperator> operator =
+                liveNodes.map(means -> start(plan.group().orElseThrow(), means, world));
         List<LiveServers> services = new ArrayList<>();
         // Not yet, because those at time 0 begin at once.
         world.timer(() -> plan.serverFaults().forEach((service, faults) -> {
@@ -144,6 +148,7 @@ final class Execution {
         world.timer(this::endWarmup).arm(window.warmupNanos());
         world.runUntil(window.durationNanos());
         load.end();
+        liveNodes.ifPresent(LiveNodes::endLoad);
         services.forEach(LiveServers::endLoad);
         if (operator.filter(one -> isRecovering(one.membership)).isPresent()) {
             logbook.log(start + window.durationNanos(), What.RECOVERING, "-", "");
@@ -178,9 +183,7 @@ final class Execution {
                 .anyMatch(server -> processes.isAboutToRun(server.name()));
     }
 
-    private LiveOperator start(Group group, RunWorld world) {
-        LiveNodes liveNodes =
-                new LiveNodes(group, generators.storeClients(), processes, logbook, counting::readBeforeFault);
+    private LiveOperator start(Group group, LiveNodes liveNodes, RunWorld world) {
         group.faults().start(world, liveNodes, logbook);
         LiveOperator operator = new LiveOperator(
                 world, group.agenda(), liveNodes, observer(liveNodes), clients(group), group.operator(), control);

@@ -8,12 +8,15 @@ import dev.drydock.sim.fault.Damage;
 import dev.drydock.sim.fault.Fault;
 import dev.drydock.sim.fault.NodeMeans;
 import dev.drydock.sim.node.Membership;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -30,7 +33,10 @@ final class LiveNodes implements NodeMeans {
     private final Consumer<List<String>> readCounters;
     private final Membership membership;
     private final Map<NodeId, SortedSet<NodeId>> cuts = new TreeMap<>();
+    private final Set<Damaged> lasting = ConcurrentHashMap.newKeySet();
     private Consumer<Fault.Network> impaired = worse -> {};
+
+    private record Damaged(String node, Damage damage) {}
 
     /** The numbers of the nodes that one node cannot reach, and of those that cannot reach it. */
     record CutLinks(List<Integer> to, List<Integer> from) {}
@@ -162,17 +168,38 @@ final class LiveNodes implements NodeMeans {
 
     /** Damages a node: its container limits its processor, the node itself does everything else. */
     private void damage(String node, Damage damage, double amount) {
-        String path = "/control/" + damage.text();
+        String path = path(damage);
         Map<String, Double> body = Double.isNaN(amount) ? Map.of() : Map.of("amount", amount);
         if (damage == Damage.SLOW_PROCESSOR) {
             processes.slow(node, amount);
         } else if (damage.lasts()) {
+            if (!damage.isNone(amount)) {
+                lasting.add(new Damaged(node, damage));
+            } else if (lasting.remove(new Damaged(node, damage))) {
+                reportMissed(new Damaged(node, damage));
+            }
             commands.set(node, path, body);
         } else {
             commands.once(node, path, body);
         }
         if (damage == Damage.FULL_DISK && amount == 0) {
             awaitHalt(node);
+        }
+    }
+
+    private static String path(Damage damage) {
+        return "/control/" + damage.text();
+    }
+
+    /** Reports the faults that are still due at the end of the load, and have never reached their nodes. */
+    void endLoad() {
+        lasting.stream().sorted(Comparator.comparing(Damaged::node)).forEach(this::reportMissed);
+    }
+
+    /** A simulated node is back at once after a crash, so it has the faults that end while a process still starts. */
+    private void reportMissed(Damaged due) {
+        if (processes.isAboutToRun(due.node()) && commands.isUnsent(due.node(), path(due.damage()))) {
+            commands.missedInRestart(due.node());
         }
     }
 

@@ -162,7 +162,7 @@ final class LiveServers implements ServerMeans {
             had.addAll(due);
         }
         if (due.stream().anyMatch(effect -> !had.contains(effect) && !lasting.contains(effect))) {
-            processes.commands().missed(server + " had not restarted after a crash, so another fault had no effect");
+            processes.commands().missedInRestart(server);
         }
         had.retainAll(lasting);
     }

@@ -3,13 +3,19 @@ package dev.drydock.live.conduct;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.live.service.HangGuard;
+import dev.drydock.protocol.NodeId;
+import dev.drydock.sim.fault.Damage;
 import dev.drydock.sim.fault.NodeMeans.State;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A node that needs some time to get ready after a start. */
 class RestartTest {
@@ -101,5 +107,34 @@ class RestartTest {
         process.ready(System.nanoTime());
         assertThat(processes.awaitReady("n1", System.nanoTime())).isTrue();
         assertThat(processes.starts()).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"starting, over, 1", "starting, lasts, 1", "ready, over, 0", "ready, lasts, 0", "down, over, 0"})
+    void aFaultThatARestartingNodeNeverReceivesIsMissing(String node, String fault, int missing) {
+        ports.register("n1", "/control/slow-disk", body -> null);
+        List<NodeId> first = List.of(new NodeId(1));
+        LiveNodes nodes = new LiveNodes(
+                new RunPlan.Group(first, first, 1, null, null, null, null, false, 0, List.of()),
+                List.of(),
+                processes,
+                ports.logbook,
+                hit -> {});
+        nodes.damage(Damage.SLOW_DISK, new TreeMap<>(Map.of(first.getFirst(), 3.0)));
+        if (!node.equals("down")) {
+            nodes.start(first);
+        }
+        if (node.equals("ready")) {
+            process.ready(System.nanoTime());
+            HangGuard.await("the fault", () -> !processes.commands().isUnsent("n1", "/control/slow-disk"));
+            nodes.restart(first);
+        }
+
+        if (fault.equals("over")) {
+            nodes.damage(Damage.SLOW_DISK, new TreeMap<>(Map.of(first.getFirst(), 1.0)));
+        }
+        nodes.endLoad();
+
+        assertThat(ports.logbook.missing()).hasSize(missing);
     }
 }

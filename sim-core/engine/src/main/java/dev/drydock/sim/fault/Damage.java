@@ -39,6 +39,11 @@ public enum Damage {
         return together != null;
     }
 
+    /** True if this amount of a damage that lasts means that it has ended. */
+    public boolean isNone(double amount) {
+        return Double.compare(amount, none) == 0;
+    }
+
     /** Returns the name, such as {@code slow-disk}. */
     public String text() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
