@@ -1,8 +1,16 @@
 package dev.drydock.regression;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 
 /**
  * A build whose benchmarks can be run.
@@ -13,6 +21,9 @@ import java.util.regex.Pattern;
 public record Build(String name, List<Path> classPath) {
     /** The file in a jar or folder in which JMH lists the benchmarks. */
     public static final String BENCHMARK_LIST = "META-INF/BenchmarkList";
+
+    /** A line of JMH's benchmark list: class, generated class and method, each after its length. */
+    private static final Pattern LINE = Pattern.compile("JMH S \\d+ (\\S+) S \\d+ \\S+ S \\d+ (\\S+) .*");
 
     private static final int SHORTEST_HASH = 7;
     private static final Pattern HASH = Pattern.compile("[0-9a-f]{" + SHORTEST_HASH + ",}");
@@ -29,5 +40,35 @@ public record Build(String name, List<Path> classPath) {
     /** Returns true if two names are equal, or abbreviate the same commit. */
     public static boolean isSameName(String one, String other) {
         return stem(one).equals(stem(other)) && (one.startsWith(other) || other.startsWith(one));
+    }
+
+    /** Returns the names of its JMH benchmarks, with class and package. */
+    public Set<String> methods() {
+        return classPath.stream().flatMap(each -> benchmarks(each).stream()).collect(Collectors.toSet());
+    }
+
+    private static List<String> benchmarks(Path jarOrFolder) {
+        try {
+            return text(jarOrFolder)
+                    .lines()
+                    .map(LINE::matcher)
+                    .filter(Matcher::matches)
+                    .map(line -> line.group(1) + "." + line.group(2))
+                    .toList();
+        } catch (IOException e) {
+            // JMH reports the error.
+            return List.of();
+        }
+    }
+
+    private static String text(Path jarOrFolder) throws IOException {
+        if (Files.isDirectory(jarOrFolder)) {
+            Path list = jarOrFolder.resolve(BENCHMARK_LIST);
+            return Files.exists(list) ? Files.readString(list) : "";
+        }
+        try (ZipFile jar = new ZipFile(jarOrFolder.toFile())) {
+            ZipEntry list = jar.getEntry(BENCHMARK_LIST);
+            return list == null ? "" : new String(jar.getInputStream(list).readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 }

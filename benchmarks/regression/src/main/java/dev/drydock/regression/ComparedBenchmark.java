@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  * @param newFiles the {@link BuildFiles#checksum} of the newer build; empty if it is unknown
  * @param untimedPairs the pairs, or forks of the newer build alone, behind a result without a time; otherwise, or if unknown, 0
  * @param onlyNew the benchmark's counters that are exact in the newer build alone; they are for the next comparison
+ * @param flags JMH's flags that change what is measured, such as {@code -t 4}
  */
 public record ComparedBenchmark(
         Benchmark benchmark,
@@ -40,7 +41,8 @@ public record ComparedBenchmark(
         SortedMap<String, Change> parts,
         String newFiles,
         int untimedPairs,
-        SortedMap<String, Double> onlyNew) {
+        SortedMap<String, Double> onlyNew,
+        String flags) {
     private static final Pattern JDK = Pattern.compile("JDK (\\d{1,9})");
 
     public ComparedBenchmark {

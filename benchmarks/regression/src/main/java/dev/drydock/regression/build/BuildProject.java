@@ -34,7 +34,11 @@ record BuildProject(Path folder, Optional<Checkout> checkout) {
     /** Finds the project that has a commit: for scenarios that of the plug-in, otherwise Drydock's own. */
     static BuildProject with(String commit, BuildOptions options, Optional<Path> home) {
         if (!options.scenarios() || options.command().isPresent() || home.isEmpty()) {
-            return of(options, home);
+            boolean isOfUser = !options.scenarios()
+                    && Checkout.around(real(options.folder()))
+                            .flatMap(checkout -> checkout.commit(commit))
+                            .isPresent();
+            return of(options, home.filter(any -> !isOfUser));
         }
         Optional<Path> named = options.jar().or(() -> options.plugins().stream().findFirst());
         if (named.isPresent()) {

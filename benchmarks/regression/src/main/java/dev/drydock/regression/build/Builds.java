@@ -13,6 +13,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Provides the two builds of a comparison, and builds them if necessary. The results are copies in a cache folder, so
@@ -111,18 +112,24 @@ public final class Builds {
     }
 
     /**
-     * Returns the baseline for a command that saves its results. If it saves them to the file that it compares with, a
-     * second shard or a retry would otherwise compare the build with itself, and pass.
+     * Returns the baseline for a build. In a results file, that is the last build with any of its benchmarks. If the command saves
+     * to that file, the build's own results are skipped: a second shard or a retry would compare it with itself, and pass.
      *
      * @param named what {@link #baseline} returned for these words
      */
-    public Baseline whenSaving(Path saveTo, Baseline named, String words, Build current) throws IOException {
-        if (named.saved().isEmpty() || !Files.exists(saveTo) || !Files.isSameFile(saveTo, path(words))) {
+    public Baseline baselineOf(Build current, Baseline named, String words, Optional<Path> saveTo) throws IOException {
+        if (named.saved().isEmpty()) {
             return named;
         }
+        boolean saves = saveTo.filter(Files::exists).isPresent() && Files.isSameFile(saveTo.get(), path(words));
         String files = new BuildFiles(current).checksum();
-        SavedBaseline earlier =
-                SavedBaseline.read(saveTo, words, known -> {}, result -> isOf(result, current.name(), files));
+        Set<String> methods = current.methods();
+        SavedBaseline earlier = SavedBaseline.read(
+                path(words),
+                words,
+                known -> {},
+                result -> saves && isOf(result, current.name(), files),
+                benchmark -> options.scenarios() ? benchmark.isScenario() : methods.contains(benchmark.name()));
         return earlier.equals(new SavedBaseline(named.name(), named.saved())) ? named : saved(earlier);
     }
 
@@ -148,7 +155,7 @@ public final class Builds {
         }
         return switch (kind) {
             case JAR -> Baseline.of(finished(ofFile(words, "--against")));
-            case RESULTS -> saved(SavedBaseline.read(file, words, options.notes(), result -> false));
+            case RESULTS -> saved(SavedBaseline.read(file, words, options.notes(), result -> false, benchmark -> true));
             case JMH_JSON ->
                 throw new InputException(
                         "--against " + words + " contains JMH's own results. Their times cannot be compared"

@@ -21,7 +21,8 @@ record Recipe(String command, Optional<Path> jar) {
     private static final List<String> GRADLE =
             List.of("build.gradle", "build.gradle.kts", "settings.gradle", "settings.gradle.kts");
 
-    private static final String MAVEN_GOAL = " -B -q -DskipTests package";
+    /** A module's jar is made anew, or the shade plugin would start from its own last output, and keep the old libraries in it. */
+    private static final String MAVEN_GOAL = " -B -q -DskipTests -Dmaven.jar.forceCreation -Djar.forceCreation package";
 
     private static final Pattern PROCESSORS = Pattern.compile("<annotationProcessor|<proc>|compiler\\.proc|-proc:");
     private static final int WITHOUT_DISCOVERY = 23;

@@ -29,8 +29,14 @@ record SavedBaseline(String name, List<ComparedBenchmark> results) {
      * Reads the build that was measured last.
      *
      * @param skipped accepts the results that count only if the file has no other
+     * @param wanted accepts the benchmarks that the build should have; the file may also be that of other jars
      */
-    static SavedBaseline read(Path file, String shown, Consumer<String> notes, Predicate<ComparedBenchmark> skipped) {
+    static SavedBaseline read(
+            Path file,
+            String shown,
+            Consumer<String> notes,
+            Predicate<ComparedBenchmark> skipped,
+            Predicate<Benchmark> wanted) {
         ResultFile.Contents contents;
         try {
             contents = ResultFile.read(file);
@@ -41,15 +47,19 @@ record SavedBaseline(String name, List<ComparedBenchmark> results) {
         if (contents.results().isEmpty()) {
             throw new InputException("--against " + shown + " must have results, but it has none.");
         }
-        List<ComparedBenchmark> others =
-                contents.results().stream().filter(skipped.negate()).toList();
-        List<ComparedBenchmark> results = others.isEmpty() ? contents.results() : others;
+        List<ComparedBenchmark> results = preferring(contents.results(), skipped.negate());
+        List<ComparedBenchmark> own = preferring(contents.results(), result -> wanted.test(result.benchmark()));
         Map<Benchmark, ComparedBenchmark> last = new LinkedHashMap<>();
         results.forEach(result -> last.merge(
                 result.benchmark(),
                 result,
                 (was, now) -> now.counts().isEmpty() && now.onlyNew().isEmpty() ? was : now));
-        return new SavedBaseline(results.getLast().newBuild(), List.copyOf(last.values()));
+        return new SavedBaseline(preferring(own, skipped.negate()).getLast().newBuild(), List.copyOf(last.values()));
+    }
+
+    private static List<ComparedBenchmark> preferring(List<ComparedBenchmark> all, Predicate<ComparedBenchmark> good) {
+        List<ComparedBenchmark> some = all.stream().filter(good).toList();
+        return some.isEmpty() ? all : some;
     }
 
     /** Finds the build itself if it is still available: as a cached copy, an unchanged file, or a commit. */

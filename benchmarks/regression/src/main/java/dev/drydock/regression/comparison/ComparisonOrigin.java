@@ -18,8 +18,9 @@ import java.util.stream.Stream;
  * @param newBuild its name in results
  * @param machine the processor and Java version
  * @param newFiles as in {@link ComparedBenchmark}
+ * @param flags likewise
  */
-public record ComparisonOrigin(String oldBuild, String newBuild, String machine, String newFiles) {
+public record ComparisonOrigin(String oldBuild, String newBuild, String machine, String newFiles, String flags) {
     /** Returns a result of this comparison that has no times. */
     ComparedBenchmark untimed(
             Benchmark benchmark,
@@ -43,7 +44,8 @@ public record ComparisonOrigin(String oldBuild, String newBuild, String machine,
                 new TreeMap<>(),
                 newFiles,
                 pairs,
-                onlyNew);
+                onlyNew,
+                flags);
     }
 
     /** Returns the result of a benchmark that was not measured. */

@@ -98,7 +98,12 @@ final class CountMeasurement implements Measurement {
         return times.counted() == 0
                 ? Optional.empty()
                 : Optional.of(new Compared(
-                        new ComparisonOrigin(saved.newBuild(), origin.newBuild(), origin.machine(), origin.newFiles())
+                        new ComparisonOrigin(
+                                        saved.newBuild(),
+                                        origin.newBuild(),
+                                        origin.machine(),
+                                        origin.newFiles(),
+                                        origin.flags())
                                 .untimed(
                                         benchmark,
                                         ExactCounts.isDifferentWork(changed)

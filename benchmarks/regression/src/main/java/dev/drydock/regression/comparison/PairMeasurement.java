@@ -267,7 +267,8 @@ final class PairMeasurement implements Measurement {
                                 otherWork ? new TreeMap<>() : found.parts(),
                                 origin.newFiles(),
                                 isComparable() ? 0 : Math.max(1, times.counted()),
-                                counts.onlyNew()),
+                                counts.onlyNew(),
+                                origin.flags()),
                         counts.changed(),
                         Math.max(1, times.counted()),
                         suspected

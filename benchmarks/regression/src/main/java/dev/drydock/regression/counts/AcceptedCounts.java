@@ -1,6 +1,7 @@
 package dev.drydock.regression.counts;
 
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.files.FolderLock;
 import dev.drydock.record.files.Gzip;
 import dev.drydock.record.files.PendingFile;
 import dev.drydock.regression.Benchmark;
@@ -97,6 +98,15 @@ public record AcceptedCounts(int jdk, List<Counted> all) {
                                 ? OptionalDouble.of(line.get(Counts.MEAN_BYTES).asDouble())
                                 : OptionalDouble.empty(),
                         !scenario && !line.has(WITHOUT_JMH)));
+    }
+
+    /** Applies findings to what a file has now, which another run may have changed since this one began. */
+    public static void accept(Path file, List<CountFinding> findings, int jdk) throws IOException {
+        FolderLock lock = FolderLock.of((Files.exists(file) ? file.toRealPath() : file.toAbsolutePath()).getParent());
+        try (lock) {
+            AcceptedCounts now = Files.exists(file) ? read(file) : new AcceptedCounts(jdk, List.of());
+            now.accepting(findings, jdk).write(file);
+        }
     }
 
     /** Writes the file atomically. A link stays, and its target is replaced. A compressed file stays compressed. */

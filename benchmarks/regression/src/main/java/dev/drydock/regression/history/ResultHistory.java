@@ -3,9 +3,7 @@ package dev.drydock.regression.history;
 import dev.drydock.protocol.InputException;
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.Build;
-import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark;
-import dev.drydock.regression.ComparedBenchmark.Change;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,8 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
@@ -43,22 +39,20 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
     public static ResultHistory read(Path file, double margin, Predicate<Benchmark> wanted) {
         Collector collector = new Collector(wanted);
         Optional<String> warning = ResultFile.read(file, collector::add);
-        List<Curve> curves = collector.levels.entrySet().stream()
+        List<Curve> curves = collector.series.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey(ORDER))
-                .flatMap(benchmark -> benchmark.getValue().entrySet().stream())
+                .flatMap(benchmark -> benchmark.getValue().stream())
                 .toList()
                 .parallelStream()
-                .flatMap(quantity -> quantity.getValue().curves(quantity.getKey(), margin).stream())
+                .flatMap(each -> each.curves(
+                        margin, collector.series.get(each.benchmark()).size() > 1))
                 .toList();
         return new ResultHistory(curves, collector.results, warning);
     }
 
     private static final class Collector {
         private final Predicate<Benchmark> wanted;
-        private final Map<Benchmark, SortedMap<String, Levels>> levels = new HashMap<>();
-
-        /** The older and the newer build of each result so far. */
-        private final Map<Benchmark, List<List<String>>> compared = new HashMap<>();
+        private final Map<Benchmark, List<ResultSeries>> series = new HashMap<>();
 
         /** The first name of each build, by its stem. */
         private final Map<String, List<String>> names = new HashMap<>();
@@ -74,38 +68,19 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
                 return;
             }
             results++;
-            SortedMap<String, Levels> quantities = levels.computeIfAbsent(
-                    result.benchmark(),
-                    benchmark -> new TreeMap<>(Comparator.comparing((String name) -> !name.equals(Curve.TIME))
-                            .thenComparing(Comparator.naturalOrder())));
             String oldBuild = firstName(result.oldBuild());
             String newBuild = firstName(result.newBuild());
-            Map<String, Change> times = new TreeMap<>();
-            result.time().ifPresent(time -> times.put(Curve.TIME, time));
-            result.parts().forEach((name, time) -> times.put(Curve.TIME_OF + name, time));
-            times.values()
-                    .removeIf(time -> !(time.value() > -1 && Double.isFinite(time.value()))
-                            || time.verdict() == BuildVerdict.NOT_CHECKED);
-            Benchmark benchmark = result.benchmark();
-            List<List<String>> earlier = compared.computeIfAbsent(benchmark, any -> new ArrayList<>());
-            times.forEach((quantity, time) -> ((TimeLevels)
-                            quantities.computeIfAbsent(quantity, any -> TimeLevels.after(earlier, benchmark)))
-                    .add(oldBuild, newBuild, result.at(), time));
-            earlier.add(List.of(oldBuild, newBuild));
-            quantities.forEach((quantity, known) -> {
-                if (known instanceof TimeLevels timed && !times.containsKey(quantity)) {
-                    timed.addUntimed(oldBuild, newBuild);
-                } else if (known instanceof CountLevels counted
-                        && !result.counts().containsKey(counted.name())) {
-                    counted.addGap();
-                }
-            });
-            int jdk = ComparedBenchmark.jdk(result.machine()).orElse(0);
-            result.counts()
-                    .forEach((name, count) -> ((CountLevels) quantities.computeIfAbsent(
-                                    Curve.isTime(name) ? "counted " + name : name,
-                                    any -> new CountLevels(benchmark, name)))
-                            .add(oldBuild, newBuild, result.at(), jdk, count, result.hasFewPairs()));
+            List<ResultSeries> known = series.computeIfAbsent(result.benchmark(), any -> new ArrayList<>());
+            Optional<ResultSeries> fitting = known.stream()
+                    .filter(each -> each.isMeasuredLike(result))
+                    .findFirst()
+                    .or(() -> known.stream()
+                            .filter(each -> !each.hasTimed(oldBuild, newBuild))
+                            .findFirst());
+            if (fitting.isEmpty()) {
+                known.add(new ResultSeries(result.benchmark()));
+            }
+            fitting.orElseGet(known::getLast).add(oldBuild, newBuild, result);
         }
 
         private String firstName(String build) {

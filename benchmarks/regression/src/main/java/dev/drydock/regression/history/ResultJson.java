@@ -113,7 +113,10 @@ public final class ResultJson {
             String machine,
 
             @Json(value = "Checksum of the files in the newer build, by which a retry recognises it.", omitEmpty = true)
-            String newFiles) {}
+            String newFiles,
+
+            @Json(value = "JMH's flags that change what is measured.", omitEmpty = true)
+            String flags) {}
 
     @JsonInclude(JsonInclude.Include.NON_NULL)
     @Json(name = "further", value = "Another result of the same pairs.")
@@ -214,7 +217,8 @@ public final class ResultJson {
                 result.newBuild(),
                 result.at(),
                 result.machine(),
-                result.newFiles().isEmpty() ? null : result.newFiles()));
+                result.newFiles().isEmpty() ? null : result.newFiles(),
+                result.flags().isEmpty() ? null : result.flags()));
     }
 
     private static Other other(Change change) {
@@ -291,7 +295,8 @@ public final class ResultJson {
                 parts,
                 orEmpty(line.newFiles),
                 time.isPresent() || line.pairs == null ? 0 : line.pairs,
-                orNone(line.onlyNew));
+                orNone(line.onlyNew),
+                line.flags == null ? "" : line.flags);
     }
 
     private static Change change(Other other, Line line) {

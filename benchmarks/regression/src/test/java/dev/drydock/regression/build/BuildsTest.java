@@ -465,7 +465,7 @@ class BuildsTest {
                         e -> assertThat(e.choices())
                                 .contains(List.of(
                                         "--build",
-                                        "cd .. && ./mvnw -B -q -DskipTests package",
+                                        "cd .. && ./mvnw -B -q -DskipTests -Dmaven.jar.forceCreation -Djar.forceCreation package",
                                         "--jar",
                                         "../other.jar")));
     }

@@ -1,6 +1,7 @@
 package dev.drydock.regression.build;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drydock.regression.Build;
 import java.io.IOException;
@@ -96,5 +97,15 @@ class DrydockItselfTest {
 
         assertThat(builds(home).current().classPath()).hasSize(1);
         assertThat(lock).doesNotExist();
+    }
+
+    @Test
+    void itDoesNotStandInForAnotherRepositoryThatHasTheCommit() throws Exception {
+        Repository other = Repository.in(Files.createDirectories(place.resolve("other")));
+        other.commit("one");
+
+        assertThatThrownBy(() -> builds(other.folder()).baseline("HEAD"))
+                .hasMessageContaining("has no pom.xml or build.gradle");
+        assertThat(repository.built()).isZero();
     }
 }

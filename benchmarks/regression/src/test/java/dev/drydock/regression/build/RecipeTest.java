@@ -30,7 +30,8 @@ class RecipeTest {
 
     @Test
     void whatTheFilesSuggest() throws IOException {
-        assertThat(command(with("maven", "pom.xml"))).isEqualTo("mvn -B -q -DskipTests package");
+        assertThat(command(with("maven", "pom.xml")))
+                .isEqualTo("mvn -B -q -DskipTests -Dmaven.jar.forceCreation -Djar.forceCreation package");
         assertThat(command(with("wrapper", "pom.xml", "mvnw"))).startsWith("./mvnw ");
         assertThat(command(with("gradle", "build.gradle.kts"))).isEqualTo("gradle -q jmhJar");
         assertThat(command(with("gradlew", "settings.gradle", "gradlew"))).isEqualTo("./gradlew -q jmhJar");

@@ -63,7 +63,8 @@ class SavedBaselineTest {
                     new TreeMap<>(),
                     new BuildFiles(build).checksum(),
                     0,
-                    new TreeMap<>()));
+                    new TreeMap<>(),
+                    ""));
         }
     }
 
@@ -111,17 +112,18 @@ class SavedBaselineTest {
         Repository.jar(repository.folder().resolve("bench.jar"), "slower");
         Build current = builds.current();
         save(current.name(), 2, "Queue.add");
-        assertThat(builds.whenSaving(file, saved(), "saved.jsonl", current).build())
+        assertThat(builds.baselineOf(current, saved(), "saved.jsonl", Optional.of(file))
+                        .build())
                 .as("the only build")
                 .contains(current);
 
         save(parent.name(), 1, "Queue.add", "Queue.poll");
         save(current.name(), 2, "Queue.add");
-        Baseline retry = builds.whenSaving(file, saved(), "saved.jsonl", current);
+        Baseline retry = builds.baselineOf(current, saved(), "saved.jsonl", Optional.of(file));
 
         assertThat(retry.build()).contains(parent);
         assertThat(retry.saved()).hasSize(2);
-        assertThat(builds.whenSaving(place.resolve("other.jsonl"), saved(), "saved.jsonl", current)
+        assertThat(builds.baselineOf(current, saved(), "saved.jsonl", Optional.of(place.resolve("other.jsonl")))
                         .build())
                 .contains(current);
     }
@@ -141,7 +143,7 @@ class SavedBaselineTest {
         assertThat(again.name()).isNotEqualTo(edited);
         assertThat(repository
                         .builds()
-                        .whenSaving(saved, saved(), "saved.jsonl", again)
+                        .baselineOf(again, saved(), "saved.jsonl", Optional.of(saved))
                         .build()
                         .map(Build::name))
                 .contains(first);
@@ -150,7 +152,7 @@ class SavedBaselineTest {
         Build other = repository.builds().current();
         assertThat(repository
                         .builds()
-                        .whenSaving(saved, saved(), "saved.jsonl", other)
+                        .baselineOf(other, saved(), "saved.jsonl", Optional.of(saved))
                         .build()
                         .map(Build::name))
                 .contains(edited);
@@ -196,8 +198,8 @@ class SavedBaselineTest {
                 default -> repository.git("config", "core.abbrev", String.valueOf(7 + retry));
             }
             Build current = builds.current();
-            Baseline baseline = builds.whenSaving(
-                    folder.resolve("saved.jsonl"), builds.baseline("saved.jsonl"), "saved.jsonl", current);
+            Baseline baseline = builds.baselineOf(
+                    current, builds.baseline("saved.jsonl"), "saved.jsonl", Optional.of(folder.resolve("saved.jsonl")));
 
             assertThat(baseline.name()).startsWith(parent);
             if (!renamed.equals("jar")) {
@@ -270,5 +272,27 @@ class SavedBaselineTest {
 
         Files.writeString(repository.folder().resolve("saved.jsonl"), "{\"name\": \"a package\"}");
         assertThatThrownBy(this::saved).hasMessageContaining("is not a results file");
+    }
+
+    @Test
+    void jarsThatShareAFileEachHaveTheirOwnBaseline() throws Exception {
+        Path file = repository.folder().resolve("saved.jsonl");
+        Repository.jar(repository.folder().resolve("bench.jar"), "JMH S 4 ex.B S 4 ex.G S 1 m S 0");
+        Build current = repository.builds().current();
+        save("0000001", 1, "ex.B.m");
+        save("0000002", 1, "ex.A.m");
+        assertThat(repository
+                        .builds()
+                        .baselineOf(current, saved(), "saved.jsonl", Optional.empty())
+                        .name())
+                .isEqualTo("0000001");
+
+        save(current, 2, "ex.B.m");
+        save("0000003", 1, "ex.A.m");
+        assertThat(repository
+                        .builds()
+                        .baselineOf(current, saved(), "saved.jsonl", Optional.of(file))
+                        .name())
+                .isEqualTo("0000001");
     }
 }

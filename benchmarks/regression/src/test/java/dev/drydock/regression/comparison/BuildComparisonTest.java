@@ -89,7 +89,7 @@ class BuildComparisonTest {
                 race,
                 shard,
                 DecisionRule.of(0.03, 20),
-                new ComparisonOrigin("old", "new", "a machine", ""),
+                new ComparisonOrigin("old", "new", "a machine", "", ""),
                 result -> List.of("because of " + result.benchmark().name()));
         return comparison.run(progress, budget);
     }
@@ -446,7 +446,7 @@ class BuildComparisonTest {
                                         7)
                                 .turns());
             }
-            ComparisonOrigin origin = new ComparisonOrigin("c" + old, "c" + build, "", "");
+            ComparisonOrigin origin = new ComparisonOrigin("c" + old, "c" + build, "", "", "");
             comparison = alone
                     ? new BuildComparison(race, shard, results, origin)
                     : new BuildComparison(race, shard, DecisionRule.of(0.03, 20), origin, any -> List.of());
@@ -508,7 +508,7 @@ class BuildComparisonTest {
 
     /** Skips the search for reasons, which waits for a signal. */
     private Compared unexplained() {
-        ComparisonOrigin origin = new ComparisonOrigin("old", "new", "", "");
+        ComparisonOrigin origin = new ComparisonOrigin("old", "new", "", "", "");
         return (Compared) new BuildComparison(race, shard, DecisionRule.of(0.03, 20), origin, any -> List.of())
                 .run(progress, budget)
                 .getFirst();
@@ -642,7 +642,7 @@ class BuildComparisonTest {
                 Shard runner = new Shard(number, shards);
                 List<ComparedBenchmark> own =
                         runner.of(old).stream().map(name -> saved(name, 100, 7)).toList();
-                new BuildComparison(now, runner, own, new ComparisonOrigin("old", "new", "", ""))
+                new BuildComparison(now, runner, own, new ComparisonOrigin("old", "new", "", "", ""))
                         .benchmarks()
                         .forEach(each -> compared.add(each.name()));
             }
@@ -669,7 +669,7 @@ class BuildComparisonTest {
                                 .map(name -> saved(name, 100, 7))
                                 .toList();
                 BuildComparison part =
-                        new BuildComparison(race, runner, file, new ComparisonOrigin("old", "new", "", ""));
+                        new BuildComparison(race, runner, file, new ComparisonOrigin("old", "new", "", "", ""));
 
                 assertThat(Stream.concat(part.benchmarks().stream(), part.unmatched().stream()))
                         .map(Benchmark::name)
@@ -733,7 +733,7 @@ class BuildComparisonTest {
                 race,
                 shard,
                 List.of(saved("a", 100, 7), saved("b", 100, 6)),
-                new ComparisonOrigin("old", "new", "", ""));
+                new ComparisonOrigin("old", "new", "", "", ""));
 
         List<BenchmarkOutcome> outcomes = counts.run(progress, budget);
 
@@ -836,7 +836,7 @@ class BuildComparisonTest {
     }
 
     private List<Compared> sinceSaved(List<ComparedBenchmark> saved) {
-        return new BuildComparison(race, shard, saved, new ComparisonOrigin("old", "new", "", ""))
+        return new BuildComparison(race, shard, saved, new ComparisonOrigin("old", "new", "", "", ""))
                 .run(progress, budget).stream().map(Compared.class::cast).toList();
     }
 
@@ -876,10 +876,11 @@ class BuildComparisonTest {
         race.with("a", SAME).with("c", SAME);
         List<ComparedBenchmark> saved = List.of(saved("a", 100, 7), saved("b", 100, 7));
 
-        assertThat(new BuildComparison(race, shard, saved, new ComparisonOrigin("old", "new", "Xeon, JDK 21.0.9", ""))
+        assertThat(new BuildComparison(
+                                race, shard, saved, new ComparisonOrigin("old", "new", "Xeon, JDK 21.0.9", "", ""))
                         .notes())
                 .containsExactly("no saved counts: c", "saved, but removed or not selected: b");
-        assertThat(new BuildComparison(race, shard, saved, new ComparisonOrigin("old", "new", "EPYC, JDK 25", ""))
+        assertThat(new BuildComparison(race, shard, saved, new ComparisonOrigin("old", "new", "EPYC, JDK 25", "", ""))
                         .notes())
                 .anyMatch(note -> note.contains("another version of Java"));
     }
@@ -904,6 +905,7 @@ class BuildComparisonTest {
                 new TreeMap<>(),
                 "",
                 0,
-                new TreeMap<>());
+                new TreeMap<>(),
+                "");
     }
 }

@@ -505,7 +505,7 @@ class GeneratedForksTest {
     }
 
     private static ComparisonOrigin origin(int baseline, int build) {
-        return new ComparisonOrigin("c" + baseline, "c" + build, "JDK " + JDK, "");
+        return new ComparisonOrigin("c" + baseline, "c" + build, "JDK " + JDK, "", "");
     }
 
     private static Compared only(BuildComparison comparison) {

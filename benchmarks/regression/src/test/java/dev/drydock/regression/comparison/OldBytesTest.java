@@ -226,7 +226,7 @@ class OldBytesTest {
     }
 
     private static ComparisonOrigin origin() {
-        return new ComparisonOrigin("c1", "c2", "", "");
+        return new ComparisonOrigin("c1", "c2", "", "", "");
     }
 
     private static Compared only(BuildComparison comparison) {

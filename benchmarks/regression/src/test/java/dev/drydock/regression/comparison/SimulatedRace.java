@@ -69,7 +69,7 @@ final class SimulatedRace implements Race {
                         this,
                         Shard.ALL,
                         DecisionRule.of(0.03, 40),
-                        new ComparisonOrigin("old", "new", "", ""),
+                        new ComparisonOrigin("old", "new", "", "", ""),
                         any -> List.of("profiled"))
                 .run(new ComparisonProgress() {}, budget);
     }

@@ -1,6 +1,7 @@
 package dev.drydock.regression.counts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drydock.protocol.InputException;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -99,5 +101,20 @@ class AcceptedCountsTest {
                                 new CountFinding.Gone(gone.benchmark(), gone.counts())),
                         26);
         assertThat(now).isEqualTo(new AcceptedCounts(26, List.of(same)));
+    }
+
+    @Test
+    void runsThatAcceptAtTheSameTimeKeepEachOthersCounts() {
+        Path file = folder.resolve("counts.json");
+
+        IntStream.range(0, 20).parallel().forEach(run -> {
+            Counted own = counted("A.a" + run, "", Map.of(), run);
+            assertThatCode(() -> AcceptedCounts.accept(
+                            file, List.of(new CountFinding.New(own.benchmark(), own.counts())), 25))
+                    .doesNotThrowAnyException();
+        });
+
+        assertThat(AcceptedCounts.read(file).all()).hasSize(20);
+        assertThat(folder.toFile().list()).containsExactly("counts.json");
     }
 }

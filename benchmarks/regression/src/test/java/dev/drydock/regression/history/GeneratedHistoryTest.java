@@ -622,7 +622,8 @@ class GeneratedHistoryTest {
                 new TreeMap<>(),
                 "",
                 0,
-                new TreeMap<>()));
+                new TreeMap<>(),
+                ""));
     }
 
     private Curve curve() throws IOException {

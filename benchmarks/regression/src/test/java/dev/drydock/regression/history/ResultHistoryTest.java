@@ -25,6 +25,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ResultHistoryTest {
     private static final double MARGIN = 0.03;
@@ -71,6 +73,48 @@ class ResultHistoryTest {
                 }
             }
         }
+    }
+
+    /** The last line gets these keys. */
+    private void measuredWith(String flags, int jdk) {
+        lines.add(lines.removeLast()
+                .replace("\"machine\":\"\"", "\"machine\":\"JDK %d\",\"flags\":\"%s\"".formatted(jdk, flags)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-t 1, 25", "'', 25", "-t 4, 21"})
+    void resultsWithOtherFlagsOrAnotherJdkHideNoStepInAnyOrder(String flags, int jdk) throws Exception {
+        for (int seed = 0; seed < 20; seed++) {
+            lines.clear();
+            Random random = new Random(seed);
+            for (int slowed = 0, other = 0; slowed < 12 || other < 12; ) {
+                // Until both have measured one build, either could be the continuation of the other.
+                if (other == 12 || (slowed < 12 && (slowed == 0 || (other > 0 && random.nextBoolean())))) {
+                    time("v1", "c" + slowed, slowed++ < 6 ? 0 : 3);
+                    measuredWith("-t 4", 25);
+                } else {
+                    time("v1", "c" + other++, 0);
+                    measuredWith(flags, jdk);
+                }
+            }
+
+            assertThat(history().curves())
+                    .map(curve ->
+                            curve.benchmark().params() + " " + curve.steps().size())
+                    .containsExactly(
+                            "{JDK=25, flags=-t 4} 1",
+                            "{JDK=%d, flags=%s} 0".formatted(jdk, flags.isEmpty() ? "none" : flags));
+        }
+    }
+
+    @Test
+    void aCurveGoesOnWhenItsFlagsChange() throws Exception {
+        for (int i = 0; i < 12; i++) {
+            time("v1", "c" + i, i < 6 ? 0 : 0.5);
+            measuredWith(i < 6 ? "" : "-Xmx1g", 25);
+        }
+
+        assertThat(only(history()).steps()).hasSize(1);
     }
 
     @Test
@@ -686,7 +730,8 @@ class ResultHistoryTest {
                 new TreeMap<>(parts),
                 "",
                 0,
-                new TreeMap<>())));
+                new TreeMap<>(),
+                "")));
     }
 
     private Path write() throws IOException {

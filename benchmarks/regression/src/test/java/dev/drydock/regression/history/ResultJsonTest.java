@@ -48,7 +48,8 @@ class ResultJsonTest {
                 new TreeMap<>(),
                 "0a1b2c3d",
                 0,
-                new TreeMap<>(Map.of("hits", 5.0)));
+                new TreeMap<>(Map.of("hits", 5.0)),
+                "");
         assertThat(ResultJson.read(ResultJson.write(counted))).isEqualTo(counted);
     }
 
@@ -95,6 +96,7 @@ class ResultJsonTest {
                 new TreeMap<>(),
                 "",
                 0,
-                new TreeMap<>());
+                new TreeMap<>(),
+                "");
     }
 }

@@ -159,7 +159,7 @@ final class BenchCounts {
             Files.deleteIfExists(log);
         }
         if (accept) {
-            accepted.accepting(findings, java.feature()).write(file);
+            AcceptedCounts.accept(file, findings, java.feature());
         }
         text.acceptWith(selection.accepting(findings, java.feature()));
         return text.summary(findings, file, accept, java, accepted.jdk());
@@ -247,13 +247,9 @@ final class BenchCounts {
         if (selection.isWholeFile()) {
             for (Counted each : accepted.all()) {
                 if (each.isScenario()) {
-                    String name = each.benchmark().name();
-                    if (ScenarioBenchmarks.exists(name)) {
-                        scenarios.add(ScenarioBenchmarks.of(
-                                name, scenario.with(each.benchmark().params())));
-                    } else {
-                        add(new CountFinding.Gone(each.benchmark(), each.counts()));
-                    }
+                    ScenarioBenchmarks.stored(each.benchmark(), file, scenario)
+                            .ifPresentOrElse(
+                                    scenarios::add, () -> add(new CountFinding.Gone(each.benchmark(), each.counts())));
                 }
             }
         }

@@ -11,6 +11,8 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * JMH's flags on the command line, parsed as JMH parses them: {@code -f 10}, {@code -f10}, {@code -f=10}, and the
@@ -203,6 +205,16 @@ final class BenchFlags {
             }
         }
         return arguments;
+    }
+
+    /** Returns the flags that change what is measured, in one spelling and order. */
+    String ofWork() {
+        return Stream.concat(
+                        Stream.of("t", "tg", "bs", "opi")
+                                .flatMap(name -> value(name).map(value -> "-" + name + " " + value).stream()),
+                        // Properties and agents' options can have secrets, which must not be saved.
+                        jvmArguments().stream().filter(option -> option.matches("-X[\\w:+=.-]*")))
+                .collect(Collectors.joining(" "));
     }
 
     /** All flags as typed, except these. */

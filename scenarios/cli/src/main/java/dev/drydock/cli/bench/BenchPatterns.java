@@ -5,27 +5,17 @@ import dev.drydock.protocol.text.CountText;
 import dev.drydock.protocol.text.ListText;
 import dev.drydock.regression.Build;
 import dev.drydock.scenario.text.Nearest;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 
 /** Checks before any measurement that the patterns match a benchmark, and suggests similar names if not. */
 final class BenchPatterns {
-    /** A line of JMH's benchmark list: class, generated class and method, each after its length. */
-    private static final Pattern LINE = Pattern.compile("JMH S \\d+ (\\S+) S \\d+ \\S+ S \\d+ (\\S+) .*");
-
     private static final int MAX_NAMES = 8;
 
     private BenchPatterns() {}
@@ -48,7 +38,7 @@ final class BenchPatterns {
 
     private static SortedSet<String> names(List<Build> builds) {
         SortedSet<String> names = new TreeSet<>();
-        builds.forEach(build -> build.classPath().forEach(each -> names.addAll(benchmarks(each))));
+        builds.forEach(build -> names.addAll(build.methods()));
         return names;
     }
 
@@ -91,30 +81,5 @@ final class BenchPatterns {
 
         return "; there " + CountText.form(classes.size(), "is", "are") + " " + ListText.first(classes, MAX_NAMES, ", ")
                 + (classes.size() > MAX_NAMES ? " (-l lists all)" : "");
-    }
-
-    private static List<String> benchmarks(Path jarOrFolder) {
-        try {
-            return text(jarOrFolder)
-                    .lines()
-                    .map(LINE::matcher)
-                    .filter(Matcher::matches)
-                    .map(line -> line.group(1) + "." + line.group(2))
-                    .toList();
-        } catch (IOException e) {
-            // JMH reports the error.
-            return List.of();
-        }
-    }
-
-    private static String text(Path jarOrFolder) throws IOException {
-        if (Files.isDirectory(jarOrFolder)) {
-            Path list = jarOrFolder.resolve(Build.BENCHMARK_LIST);
-            return Files.exists(list) ? Files.readString(list) : "";
-        }
-        try (ZipFile jar = new ZipFile(jarOrFolder.toFile())) {
-            ZipEntry list = jar.getEntry(Build.BENCHMARK_LIST);
-            return list == null ? "" : new String(jar.getInputStream(list).readAllBytes(), StandardCharsets.UTF_8);
-        }
     }
 }

@@ -69,7 +69,7 @@ final class BenchSession {
         Optional<ResultFile> file = answers.file();
         Baseline named = builds.baseline(against);
         Build after = builds.current();
-        Baseline baseline = file.isPresent() ? builds.whenSaving(file.get().path(), named, against, after) : named;
+        Baseline baseline = builds.baselineOf(after, named, against, file.map(ResultFile::path));
         if (baseline.build()
                 .filter(before -> before.classPath().equals(after.classPath()))
                 .isPresent()) {
@@ -113,7 +113,7 @@ final class BenchSession {
                     started.race(),
                     answers.shard(),
                     baseline.saved(),
-                    new ComparisonOrigin(baseline.name(), after.name(), machine, files));
+                    new ComparisonOrigin(baseline.name(), after.name(), machine, files, flags.ofWork()));
         }
         Build before = baseline.build().get();
         Reasons reasons = new Reasons(before, after, started.profiled());
@@ -121,7 +121,7 @@ final class BenchSession {
                 started.race(),
                 answers.shard(),
                 rule,
-                new ComparisonOrigin(before.name(), after.name(), machine, files),
+                new ComparisonOrigin(before.name(), after.name(), machine, files, flags.ofWork()),
                 result -> answers.withProfile() ? reasons.of(result) : List.of());
     }
 

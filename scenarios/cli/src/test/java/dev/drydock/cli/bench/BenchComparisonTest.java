@@ -92,7 +92,7 @@ class BenchComparisonTest {
                 new GivenRace(new TreeMap<>(ratios), onlyNew),
                 shard,
                 DecisionRule.of(0.03, 20),
-                new ComparisonOrigin("old", "new", "a machine", ""),
+                new ComparisonOrigin("old", "new", "a machine", "", ""),
                 result -> List.of("its reason"));
         BenchComparison shown = new BenchComparison(
                 20,

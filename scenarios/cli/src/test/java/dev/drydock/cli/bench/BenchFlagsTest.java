@@ -73,4 +73,11 @@ class BenchFlagsTest {
 
         assertThatThrownBy(flags::check).hasMessage(sentence);
     }
+
+    @Test
+    void onlyFlagsThatChangeTheWorkAreSaved() {
+        assertThat(flags("-opi=5", "-f", "3", "-jvmArgs", "-Xmx1g -Dtoken=secret -Xlog:gc:/tmp/7", "-t4")
+                        .ofWork())
+                .isEqualTo("-t 4 -opi 5 -Xmx1g");
+    }
 }

@@ -229,6 +229,7 @@ public class BenchHistoryTest {
                 new TreeMap<>(),
                 "",
                 0,
-                new TreeMap<>()));
+                new TreeMap<>(),
+                ""));
     }
 }

@@ -70,7 +70,8 @@ class BenchTextTest {
                 new TreeMap<>(),
                 "",
                 0,
-                new TreeMap<>());
+                new TreeMap<>(),
+                "");
     }
 
     private static Compared compared(Benchmark benchmark, Change time) {
@@ -101,7 +102,7 @@ class BenchTextTest {
         Benchmark benchmark = benchmark("A.a");
         StringWriter err = new StringWriter();
         BenchText text = new BenchText(List.of(benchmark), new TextStyle(false, true, 80), true);
-        ComparisonOrigin origin = new ComparisonOrigin("old", "new", "", "");
+        ComparisonOrigin origin = new ComparisonOrigin("old", "new", "", "", "");
 
         new BenchResults(
                         new PrintWriter(new StringWriter()), new PrintWriter(err), text, true, Optional.empty(), origin)
@@ -142,7 +143,8 @@ class BenchTextTest {
                 new TreeMap<>(Map.of(part, change(BuildVerdict.NOT_CHECKED, 0, 0, 0, 0, 0))),
                 "",
                 0,
-                new TreeMap<>());
+                new TreeMap<>(),
+                "");
         List<BenchmarkOutcome> outcomes =
                 List.of(new Compared(result, NONE, 6, Optional.empty(), List.of(), 9.5, false));
         BenchLabels labels = new BenchLabels(List.of(result.benchmark()));
@@ -219,7 +221,8 @@ class BenchTextTest {
                         new TreeMap<>(parts),
                         "",
                         0,
-                        new TreeMap<>()),
+                        new TreeMap<>(),
+                        ""),
                 NONE,
                 12,
                 Optional.empty(),

@@ -268,7 +268,7 @@ class GeneratedCountsTest {
     }
 
     private static ComparisonOrigin origin(int jdk) {
-        return new ComparisonOrigin("old", "new", "EPYC, JDK " + jdk + ".0.1", "");
+        return new ComparisonOrigin("old", "new", "EPYC, JDK " + jdk + ".0.1", "", "");
     }
 
     private static BenchmarkJava java(int jdk) {

@@ -20,7 +20,7 @@ import java.util.concurrent.locks.ReentrantLock;
  * A lock that lets only one run at a time change the files of a folder, also across processes. It uses a file in the
  * folder, which is deleted on release. If the file system cannot lock files, only runs of this process are excluded.
  */
-final class FolderLock implements AutoCloseable {
+public final class FolderLock implements AutoCloseable {
     private static final String NAME = ".drydock.lock";
     private static final int LONGEST_TOKEN = 64;
 
@@ -39,7 +39,7 @@ final class FolderLock implements AutoCloseable {
      *
      * @throws IOException if the folder is not writable
      */
-    static FolderLock of(Path folder) throws IOException {
+    public static FolderLock of(Path folder) throws IOException {
         FolderLock lock = new FolderLock(folder.resolve(NAME));
         PROCESS.lock();
         try {
