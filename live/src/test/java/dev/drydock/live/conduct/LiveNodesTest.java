@@ -3,6 +3,7 @@ package dev.drydock.live.conduct;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.live.http.Draws;
+import dev.drydock.live.process.ControlPort;
 import dev.drydock.live.process.LiveEvent;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.sim.fault.ActiveFaults;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -112,5 +114,16 @@ class LiveNodesTest {
         right.run();
 
         assertThat(played.ports.lastBody("n1", "/control/clock-drift")).isEmpty();
+    }
+
+    @Test
+    void aNodeIsToldBeforeItIsKilled() {
+        List<Boolean> wasUp = new CopyOnWriteArrayList<>();
+        played.ports.register("n1", ControlPort.DYING, body -> wasUp.add(played.ports.processes.isUp("n1")));
+
+        begin(new Fault.Crash(FIRST, false));
+
+        assertThat(wasUp).containsExactly(true);
+        assertThat(played.ports.processes.isUp("n1")).isFalse();
     }
 }

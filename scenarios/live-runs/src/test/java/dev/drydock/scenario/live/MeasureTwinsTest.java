@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Each measure and each outcome of a check in a live trial of a drawn scenario lies among those of its simulated trials. The properties {@code first} and
@@ -66,7 +67,28 @@ class MeasureTwinsTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void everyLiveMeasureIsOneThatTheSimulationGives(long seed) {
-        String text = DrawnScenarios.of(seed);
+        assertTwins(DrawnScenarios.of(seed));
+    }
+
+    /** The drawn links are too short for their messages in flight to matter. */
+    @Tag("timed")
+    @ParameterizedTest
+    @ValueSource(strings = {"crash", "pause"})
+    void messagesInFlightOutliveTheirSenders(String fault) {
+        assertTwins("""
+                scenario: long links
+                duration: 12s
+                measure: { warmup: 1s, start: running }
+                nodes:
+                  group: { protocol: raft, count: 3, leader: n1 }
+                  raft: { electionTimeout: 20s..21s, heartbeat: 500ms }
+                network: { latency: 1s }
+                workload: { arrivals: { constant: 40/s }, operations: { write: 100%% }, timeout: 5s, giveUp: 5s }
+                faults: [{ at: 9s, %s: [n2, n3] }]
+                """.formatted(fault));
+    }
+
+    private void assertTwins(String text) {
         VariantRecord simulated = simulate(text, SIMULATED_TRIALS);
 
         Map<String, String> always = apart(live(text, 1), simulated);
