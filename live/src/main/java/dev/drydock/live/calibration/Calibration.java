@@ -264,7 +264,8 @@ public final class Calibration {
             if (way.kind() == Kind.ONE_WAY && way.count() > 0) {
                 Optional<PooledDurations> whole = PooledDurations.of(List.of(way), Kind.ONE_WAY);
                 Optional<PooledDurations> added = PooledDurations.of(sampled, Kind.DELAY_ADDED, way.subject()::equals);
-                whole.ifPresent(all -> beyond.add(difference(way, all, added)));
+                // Without its sender's timings, a link's planned delay is unknown.
+                whole.ifPresent(all -> added.ifPresent(planned -> beyond.add(difference(way, all, planned))));
             }
         }
         fitSum(
@@ -274,13 +275,12 @@ public final class Calibration {
                 "message latencies without the injected delay");
     }
 
-    private static Sampled difference(Sampled way, PooledDurations whole, Optional<PooledDurations> added) {
+    private static Sampled difference(Sampled way, PooledDurations whole, PooledDurations added) {
         int points = 400;
         List<Long> quantiles = new ArrayList<>();
         for (int i = 0; i <= points; i++) {
             double share = (double) i / points;
-            double more = whole.quantile(share)
-                    - added.map(each -> each.quantile(share)).orElse(0.0);
+            double more = whole.quantile(share) - added.quantile(share);
             quantiles.add(Math.max(0, Math.round(more)));
         }
         return new Sampled(

@@ -5,7 +5,7 @@ import dev.drydock.record.Checks;
 import dev.drydock.record.Measures;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
-import java.util.List;
+import dev.drydock.record.course.Completeness;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -17,9 +17,11 @@ public final class UnlikeRuns {
 
     /** Returns why the live trials of a variant were another experiment than the simulated ones; empty if they were not. */
     static Optional<String> why(VariantRecord simulated, VariantRecord measured, long durationNanos) {
-        List<String> alike = misses(simulated).toList();
-        Optional<String> missed =
-                misses(measured).filter(each -> !alike.contains(each)).findFirst();
+        boolean bothFail = failures(simulated).findAny().isPresent();
+        Optional<String> missed = failures(measured)
+                .filter(each -> !bothFail || each.violation().symptom().equals(Completeness.NOT_APPLIED))
+                .map(Verdict::detail)
+                .findFirst();
         if (missed.isPresent()) {
             return missed.map(what -> "The live run failed 'complete' unlike the simulation: " + what + ".");
         }
@@ -40,9 +42,11 @@ public final class UnlikeRuns {
 
     /** Returns what each trial that failed {@code complete} has missed. */
     public static Stream<String> misses(VariantRecord variant) {
-        return variant.trials().stream()
-                .flatMap(trial -> Verdict.failed(trial.verdicts(), Checks.COMPLETE).stream())
-                .map(Verdict::detail);
+        return failures(variant).map(Verdict::detail);
+    }
+
+    private static Stream<Verdict> failures(VariantRecord variant) {
+        return variant.trials().stream().flatMap(trial -> Verdict.failed(trial.verdicts(), Checks.COMPLETE).stream());
     }
 
     /** Returns the sum of the means of a measure over all services. */

@@ -8,11 +8,10 @@ import dev.drydock.sim.fault.Damage;
 import dev.drydock.sim.fault.Fault;
 import dev.drydock.sim.fault.NodeMeans;
 import dev.drydock.sim.node.Membership;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -33,10 +32,15 @@ final class LiveNodes implements NodeMeans {
     private final Consumer<List<String>> readCounters;
     private final Membership membership;
     private final Map<NodeId, SortedSet<NodeId>> cuts = new TreeMap<>();
-    private final Set<Damaged> lasting = ConcurrentHashMap.newKeySet();
-    private Consumer<Fault.Network> impaired = worse -> {};
+    private final MissedFaults<Damage> missed;
 
-    private record Damaged(String node, Damage damage) {}
+    /** By node: the strengths of its lasting faults. */
+    private final Map<String, Map<Damage, Double>> damages = new ConcurrentHashMap<>();
+
+    /** By node: the {@linkplain RunLog#instant instant} of its last restart. */
+    private final Map<String, Long> startedIn = new ConcurrentHashMap<>();
+
+    private Consumer<Fault.Network> impaired = worse -> {};
 
     /** The numbers of the nodes that one node cannot reach, and of those that cannot reach it. */
     record CutLinks(List<Integer> to, List<Integer> from) {}
@@ -52,6 +56,7 @@ final class LiveNodes implements NodeMeans {
         this.clients = clients;
         this.processes = processes;
         this.commands = processes.commands();
+        this.missed = new MissedFaults<>(processes);
         this.log = log;
         this.readCounters = readCounters;
         this.membership = new Membership(group.members(), group.learners(), group.leastMembers());
@@ -129,6 +134,7 @@ final class LiveNodes implements NodeMeans {
     }
 
     private void kill(String node, String how) {
+        changeDamages(node, damages(node));
         commands.send(node, ControlPort.DYING, Map.of());
         processes.kill(node, how);
     }
@@ -136,18 +142,19 @@ final class LiveNodes implements NodeMeans {
     @Override
     public void start(List<NodeId> nodes) {
         // The process of a halted node still exists.
-        processes.inParallel(names(nodes), node -> {
-            if (processes.state(node) == State.HALTED) {
-                kill(node, "");
-            }
-        });
+        List<NodeId> halted =
+                nodes.stream().filter(node -> state(node) == State.HALTED).toList();
+        if (!halted.isEmpty()) {
+            crash(halted, false);
+        }
+        names(nodes).stream().filter(node -> !processes.isUp(node)).forEach(node -> startedIn.put(node, log.instant()));
         processes.startStopped(names(nodes));
     }
 
     @Override
     public void restart(List<NodeId> nodes) {
         crash(nodes, false);
-        processes.startStopped(names(nodes));
+        start(nodes);
     }
 
     @Override
@@ -168,16 +175,14 @@ final class LiveNodes implements NodeMeans {
 
     /** Damages a node: its container limits its processor, the node itself does everything else. */
     private void damage(String node, Damage damage, double amount) {
-        String path = path(damage);
+        String path = "/control/" + damage.text();
         Map<String, Double> body = Double.isNaN(amount) ? Map.of() : Map.of("amount", amount);
         if (damage == Damage.SLOW_PROCESSOR) {
             processes.slow(node, amount);
         } else if (damage.lasts()) {
-            if (!damage.isNone(amount)) {
-                lasting.add(new Damaged(node, damage));
-            } else if (lasting.remove(new Damaged(node, damage))) {
-                reportMissed(new Damaged(node, damage));
-            }
+            Map<Damage, Double> next = new HashMap<>(damages(node));
+            next.put(damage, damage.isNone(amount) ? 0 : 1 + Math.abs(amount));
+            changeDamages(node, next);
             commands.set(node, path, body);
         } else {
             commands.once(node, path, body);
@@ -187,20 +192,22 @@ final class LiveNodes implements NodeMeans {
         }
     }
 
-    private static String path(Damage damage) {
-        return "/control/" + damage.text();
+    private Map<Damage, Double> damages(String node) {
+        return damages.getOrDefault(node, Map.of());
+    }
+
+    /** A fault that ends in the instant of a restart is over in a simulation too, before the node acts. */
+    private void changeDamages(String node, Map<Damage, Double> next) {
+        boolean justStarted = log.instant() != 0 && startedIn.getOrDefault(node, 0L) == log.instant();
+        State state = processes.state(node);
+        boolean acts = state == State.STARTING ? processes.isAboutToRun(node) && !justStarted : state != State.DOWN;
+        missed.change(node, acts ? damages(node) : Map.of(), next);
+        damages.put(node, next);
     }
 
     /** Reports the faults that are still due at the end of the load, and have never reached their nodes. */
     void endLoad() {
-        lasting.stream().sorted(Comparator.comparing(Damaged::node)).forEach(this::reportMissed);
-    }
-
-    /** A simulated node is back at once after a crash, so it has the faults that end while a process still starts. */
-    private void reportMissed(Damaged due) {
-        if (processes.isAboutToRun(due.node()) && commands.isUnsent(due.node(), path(due.damage()))) {
-            commands.missedInRestart(due.node());
-        }
+        names(nodes()).forEach(node -> changeDamages(node, Map.of()));
     }
 
     /** The end of a full disk restarts the nodes that it has halted, so their reports must not still be on the way. */

@@ -11,13 +11,11 @@ import dev.drydock.sim.fault.NodeMeans;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -39,8 +37,7 @@ final class LiveServers implements ServerMeans {
     /** A drain takes a server off the list, and only one that runs puts itself back. */
     private final BitSet unlisted = new BitSet();
 
-    /** By server: the effects of its current faults that have reached it. */
-    private final Map<String, Set<ServerState>> reached = new ConcurrentHashMap<>();
+    private final MissedFaults<ServerState> missed;
 
     /**
      * Finds the servers of a service among the members of a run.
@@ -69,6 +66,7 @@ final class LiveServers implements ServerMeans {
                 .map(Member::name)
                 .toList();
         this.processes = processes;
+        this.missed = new MissedFaults<>(processes);
         this.log = log;
         this.readCounters = readCounters;
         servers.forEach(server -> processes.whenReady(server.name(), () -> relist(Map.of())));
@@ -153,31 +151,20 @@ final class LiveServers implements ServerMeans {
         conditions.forEach((server, due) -> reportMissed(servers.get(server).name(), due, Condition.WELL));
     }
 
-    /** A simulated server is back at once after a crash, so it has the faults that end while a process still starts. */
     private void reportMissed(String server, Condition previous, Condition next) {
-        Set<ServerState> had = reached.computeIfAbsent(server, any -> EnumSet.noneOf(ServerState.class));
-        Set<ServerState> due = previous.down() ? Set.of() : effects(previous);
-        Set<ServerState> lasting = effects(next);
-        if (processes.state(server) != NodeMeans.State.STARTING) {
-            had.addAll(due);
-        }
-        if (due.stream().anyMatch(effect -> !had.contains(effect) && !lasting.contains(effect))) {
-            processes.commands().missedInRestart(server);
-        }
-        had.retainAll(lasting);
+        missed.change(server, previous.down() ? Map.of() : effects(previous), effects(next));
     }
 
-    private static Set<ServerState> effects(Condition condition) {
-        Set<ServerState> effects = EnumSet.allOf(ServerState.class);
-        effects.removeIf(effect -> !switch (effect) {
-            case FROZEN -> condition.paused();
-            case SLOWED -> condition.speed() < 1;
-            case SILENT -> condition.stalled();
-            case LEAKING -> condition.loses() > 0;
-            case ERRING -> condition.errors() > 0;
-            case CRASHED, FAILING, WELL -> false;
-        });
-        return effects;
+    private static Map<ServerState, Double> effects(Condition condition) {
+        return Arrays.stream(ServerState.values())
+                .collect(Collectors.toMap(effect -> effect, effect -> switch (effect) {
+                    case FROZEN -> condition.paused() ? 1.0 : 0;
+                    case SLOWED -> 1 - condition.speed();
+                    case SILENT -> condition.stalled() ? 1.0 : 0;
+                    case LEAKING -> condition.loses();
+                    case ERRING -> condition.errors();
+                    case CRASHED, FAILING, WELL -> 0.0;
+                }));
     }
 
     /**

@@ -2,12 +2,12 @@ package dev.drydock.live.conduct;
 
 import dev.drydock.live.conduct.Control.ControlException;
 import dev.drydock.live.fleet.FleetException;
+import dev.drydock.live.outcome.ControllerAction.What;
 import dev.drydock.live.process.ControlPort;
 import dev.drydock.sim.fault.NodeMeans;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Queue;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
@@ -28,9 +28,6 @@ final class ProcessCommands {
     /** The settings of one process. */
     private static final class Settings {
         private final Map<String, Supplier<?>> byPath = new TreeMap<>();
-
-        /** The paths whose latest setting it has not received in any life. */
-        private final Set<String> unsent = ConcurrentHashMap.newKeySet();
 
         /** The paths and bodies of commands that act once, and that it has not received yet. */
         private final Queue<Map.Entry<String, Object>> due = new ArrayDeque<>();
@@ -109,11 +106,7 @@ final class ProcessCommands {
     /** Records a fault that could not be injected. */
     void missed(String what) {
         runLog.addMissing(what);
-    }
-
-    /** Records that a fault was over, or the load was, before a process had restarted. */
-    void missedInRestart(String name) {
-        missed(name + " had not restarted after a crash, so another fault had no effect");
+        runLog.log(What.NOT_APPLIED, "-", what);
     }
 
     /** Sends a setting to a process, and keeps it for {@link #catchUp}. */
@@ -125,20 +118,8 @@ final class ProcessCommands {
     void setAnew(String name, String path, Supplier<?> body) {
         withSettings(name, own -> {
             own.byPath.put(path, body);
-            own.unsent.add(path);
-            sendSetting(name, own, path);
+            inject(name, path, body.get());
         });
-    }
-
-    private void sendSetting(String name, Settings own, String path) {
-        if (inject(name, path, own.byPath.get(path).get())) {
-            own.unsent.remove(path);
-        }
-    }
-
-    /** Returns true if a process has never received the latest setting of a path. */
-    boolean isUnsent(String name, String path) {
-        return settings.containsKey(name) && settings.get(name).unsent.contains(path);
     }
 
     /** Sends a process that has started or resumed the faults that it missed and all its settings, and then lets it act. */
@@ -154,7 +135,7 @@ final class ProcessCommands {
             if (own.begin != null && processes.lives(name) > 1) {
                 inject(name, BEGIN, own.begin);
             }
-            own.byPath.keySet().forEach(path -> sendSetting(name, own, path));
+            own.byPath.forEach((path, body) -> inject(name, path, body.get()));
             inject(name, ControlPort.RELEASE, Map.of());
         });
     }

@@ -23,6 +23,11 @@ final class RunLog implements FaultObserver {
         instant = instants;
     }
 
+    /** Returns the {@link ControllerAction#instant} of an action that is taken now. */
+    synchronized long instant() {
+        return instant.getAsLong();
+    }
+
     void log(What what, String subject, String text) {
         log(System.nanoTime(), what, subject, text);
     }

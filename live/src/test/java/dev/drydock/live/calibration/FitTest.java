@@ -81,6 +81,7 @@ class FitTest {
                         new Sampled(Kind.START, "n1", 2, List.of(800_000_000L, 900_000_000L)),
                         new Sampled(Kind.DELAY_ADDED, "n1->n2", 500, List.of(40_000_000L)),
                         new Sampled(Kind.ONE_WAY, "n1->n2", 500, List.of(40_300_000L)),
+                        new Sampled(Kind.ONE_WAY, "n3->n2", 500, List.of(40_300_000L)),
                         new Sampled(Kind.WORK, "api-s1", 500, List.of(20_000_000L)),
                         new Sampled(Kind.WORK, "api-s2", 500, List.of(10_000_000L))),
                 List.of(),

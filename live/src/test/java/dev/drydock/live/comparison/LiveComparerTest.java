@@ -21,6 +21,8 @@ import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.VariantRecordBuilder;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.Violation;
+import dev.drydock.record.course.Completeness;
 import dev.drydock.record.course.LowerBounds;
 import dev.drydock.record.files.LiveFiles;
 import dev.drydock.record.files.RunFolder;
@@ -70,12 +72,18 @@ class LiveComparerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({",, false", "a crash,, true", "a crash, a crash, false", "a crash, a drain, true", ", a drain, false"})
+    @CsvSource({
+        ",, false",
+        "a crash,, true",
+        "a crash at 2.1 s, a crash at 2 s, false",
+        "a late crash, a drain, true",
+        ", a drain, false"
+    })
     void aFaultThatOnlyTheLiveRunMissedGivesNoVerdict(String live, String simulated, boolean undecided) {
         LiveComparison comparison = compare(
                 missing(new Runs(1, 1).run(10), simulated), missing(new Runs(2, 3).run(3), live), Runs.NOTHING_SEEN);
 
-        assertFlawed(comparison, undecided, "a crash had no effect.");
+        assertFlawed(comparison, undecided, live + " had no effect.");
     }
 
     /** Without a flaw, these runs differ beyond their tolerances. */
@@ -90,8 +98,12 @@ class LiveComparerTest {
 
     private static Runs.Made missing(Runs.Made made, String fault) {
         VariantRecord only = made.run().variants().getFirst();
-        List<Verdict> checks =
-                fault == null ? List.of() : List.of(Verdict.broken(Checks.COMPLETE, fault + " had no effect"));
+        List<Verdict> checks = fault == null
+                ? List.of()
+                : List.of(Verdict.broken(
+                        Checks.COMPLETE,
+                        fault + " had no effect",
+                        Violation.of(fault.contains("late") ? Completeness.NOT_APPLIED : "", Violation.NO_TIME)));
         VariantRecord checked = VariantRecordBuilder.builder(only)
                 .trials(only.trials().stream()
                         .map(trial -> trial.withVerdicts(checks))

@@ -187,6 +187,22 @@ class LiveServersTest {
         assertThat(ports.logbook.missing()).singleElement().asString().endsWith("could not make it silent");
     }
 
+    @Test
+    @Tag("simulation")
+    void aMildFaultDoesNotStandInForAStrongOneThatARestartMisses() {
+        Trouble mild = new Trouble.Errors(0.01);
+        startsSlowly = true;
+        setTroubles(mild);
+        setTroubles(mild, new Trouble.Crash(false));
+        setTroubles(mild);
+        setTroubles(mild, new Trouble.Errors(0.9));
+        assertThat(ports.logbook.missing()).isEmpty();
+
+        setTroubles(mild);
+
+        assertThat(ports.logbook.missing()).hasSize(1);
+    }
+
     static List<Trouble> troublesOfARunningServer() {
         return List.of(
                 new Trouble.Pause(),

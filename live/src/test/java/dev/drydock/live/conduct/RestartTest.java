@@ -9,6 +9,8 @@ import dev.drydock.sim.fault.NodeMeans.State;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -109,9 +111,19 @@ class RestartTest {
         assertThat(processes.starts()).hasSize(2);
     }
 
+    /** A number slows the disk by that factor, and each comma begins another instant. The load ends after the last one. */
     @ParameterizedTest
-    @CsvSource({"starting, over, 1", "starting, lasts, 1", "ready, over, 0", "ready, lasts, 0", "down, over, 0"})
-    void aFaultThatARestartingNodeNeverReceivesIsMissing(String node, String fault, int missing) {
+    @CsvSource(delimiter = '|', textBlock = """
+            3, start, 1                          | 1
+            3, start                             | 1
+            3, 1                                 | 0
+            3, start 1                           | 0
+            3, start, ready, crash start, 1      | 0
+            3, start, crash, 1                   | 1
+            start, 2, 6, ready, 1                | 0
+            2, start, ready, crash start, 6, 2, ready | 1
+            """)
+    void aFaultThatARestartingNodeNeverReceivesIsMissing(String script, int missing) {
         ports.register("n1", "/control/slow-disk", body -> null);
         List<NodeId> first = List.of(new NodeId(1));
         LiveNodes nodes = new LiveNodes(
@@ -120,18 +132,25 @@ class RestartTest {
                 processes,
                 ports.logbook,
                 hit -> {});
-        nodes.damage(Damage.SLOW_DISK, new TreeMap<>(Map.of(first.getFirst(), 3.0)));
-        if (!node.equals("down")) {
-            nodes.start(first);
-        }
-        if (node.equals("ready")) {
-            process.ready(System.nanoTime());
-            HangGuard.await("the fault", () -> !processes.commands().isUnsent("n1", "/control/slow-disk"));
-            nodes.restart(first);
-        }
+        AtomicLong instant = new AtomicLong(1);
+        ports.logbook.follow(instant::get);
 
-        if (fault.equals("over")) {
-            nodes.damage(Damage.SLOW_DISK, new TreeMap<>(Map.of(first.getFirst(), 1.0)));
+        for (String steps : script.split(", ", -1)) {
+            for (String step : steps.split(" ", -1)) {
+                switch (step) {
+                    case "start" -> nodes.start(first);
+                    case "crash" -> nodes.crash(first, false);
+                    case "ready" -> {
+                        CompletableFuture<Boolean> caughtUp = new CompletableFuture<>();
+                        processes.whenReady("n1", () -> caughtUp.complete(true));
+                        process.ready(System.nanoTime());
+                        HangGuard.await("the node", caughtUp::isDone);
+                    }
+                    default ->
+                        nodes.damage(Damage.SLOW_DISK, new TreeMap<>(Map.of(first.getFirst(), Double.valueOf(step))));
+                }
+            }
+            instant.incrementAndGet();
         }
         nodes.endLoad();
 

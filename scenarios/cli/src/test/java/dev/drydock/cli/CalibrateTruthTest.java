@@ -721,6 +721,23 @@ class CalibrateTruthTest {
 
     @Test
     @Tag("simulation")
+    void aSimulationWithOtherLoadOrFaultsIsNamed() throws Exception {
+        String api = HEAD + SERVICE.formatted("{ constant: 200/s }, load: 30%", "1ms..3ms", "speed: 1", "round-robin");
+        String truth = "services: { api: { work: 2ms..4ms } }";
+        LiveFiles live = PretendedLiveRun.write(file("scenario", api), file("truth", truth), folder.resolve("live"), 0);
+
+        assertThat(compare(live, file("other", api), truth).err()).doesNotContain("another scenario");
+        assertThat(List.of(
+                        api.replace("30%", "40%"),
+                        api.replace("constant", "poisson"),
+                        api.replace("speed: 1", "faults: [{ at: 1s, crash: s1 }]")))
+                .allSatisfy(other -> assertThat(
+                                compare(live, file("other", other), "{}").err())
+                        .containsIgnoringWhitespaces("its load, faults or operator differ"));
+    }
+
+    @Test
+    @Tag("simulation")
     void aComparisonNamesTheVariantsThatItLacks() throws Exception {
         String sweep = HEAD + SLOW + "sweep: { services.api.servers.speed: ";
         LiveFiles live = PretendedLiveRun.write(

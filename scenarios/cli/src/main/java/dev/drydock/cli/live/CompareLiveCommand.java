@@ -152,11 +152,17 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
                 || !Setup.of(other).entry().equals(Setup.of(measured).entry())
                 || other.durationNanos() != measured.durationNanos()
                 || other.warmupNanos() != measured.warmupNanos()) {
-            Console.warn(
-                    spec.commandLine(),
-                    named + " seems to be a run of another scenario (its title, first service, duration or warm-up"
-                            + " differs), so differences need not be errors of the simulation");
+            warnOfOtherScenario(named, "its title, first service, duration or warm-up differs");
+        } else if (!LiveComparisons.haveSameLoadAndFaults(GivenRun.folder(record), model)) {
+            warnOfOtherScenario(named, "its load, faults or operator differ");
         }
+    }
+
+    private void warnOfOtherScenario(Path named, String how) {
+        Console.warn(
+                spec.commandLine(),
+                named + " seems to be a run of another scenario (" + how
+                        + "), so differences need not be errors of the simulation");
     }
 
     private void checkVariants(RunRecord measured, RunFolder model) {

@@ -13,12 +13,17 @@ import dev.drydock.record.files.LiveFiles;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.live.LiveResults;
 import dev.drydock.scenario.Protocols;
+import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.live.HostMeasurements;
 import dev.drydock.scenario.model.WorldModel;
 import dev.drydock.scenario.run.Records;
+import dev.drydock.sim.service.spec.ServiceSpec;
+import dev.drydock.sim.service.spec.TrafficSpec;
+import dev.drydock.sim.workload.WorkloadSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** Compares a live run with a simulated one, both read from their files. */
 final class LiveComparisons {
@@ -78,5 +83,41 @@ final class LiveComparisons {
         LiveComparison comparison = LiveComparer.of(both, tolerances);
         new LiveFiles(to).write(comparison);
         return new LiveResults(live, Optional.of(model), Optional.of(comparison));
+    }
+
+    /** Returns false if the scenarios of two runs are known to differ in what happens to their systems. */
+    static boolean haveSameLoadAndFaults(RunFolder live, RunFolder simulated) {
+        try {
+            Scenario one = RecordedScenario.loaded(live.read(), live, live, Protocols.builtIn())
+                    .scenario();
+            Scenario other = RecordedScenario.loaded(simulated.read(), simulated, live, Protocols.builtIn())
+                    .scenario();
+            return haveSameLoadAndFaults(one, other);
+        } catch (InputException unreadable) {
+            // The comparison warns of that.
+            return true;
+        }
+    }
+
+    static boolean haveSameLoadAndFaults(Scenario one, Scenario other) {
+        return one.workload()
+                        .map(WorkloadSpec::arrivals)
+                        .equals(other.workload().map(WorkloadSpec::arrivals))
+                && one.faults().equals(other.faults())
+                && one.operator().equals(other.operator())
+                && one.services().size() == other.services().size()
+                && IntStream.range(0, one.services().size())
+                        .allMatch(i -> haveSameLoadAndFaults(
+                                one.services().get(i), other.services().get(i)));
+    }
+
+    /** With a model's work, the same requests are another share of the capacity. */
+    private static boolean haveSameLoadAndFaults(ServiceSpec one, ServiceSpec other) {
+        return one.servers().faults().equals(other.servers().faults())
+                && one.traffic()
+                        .map(TrafficSpec::arrivals)
+                        .equals(other.traffic().map(TrafficSpec::arrivals))
+                && (one.traffic().map(TrafficSpec::load).equals(other.traffic().map(TrafficSpec::load))
+                        || !one.work().equals(other.work()));
     }
 }
