@@ -57,6 +57,22 @@ public record ComparedBenchmark(
         return version.find() ? Optional.of(Integer.valueOf(version.group(1))) : Optional.empty();
     }
 
+    /**
+     * What a result depends on besides its benchmark and builds.
+     *
+     * @param jdk the major version; 0 if it is unknown
+     */
+    public record Conditions(String flags, int jdk) {}
+
+    public Conditions conditions() {
+        return new Conditions(flags, jdk(machine).orElse(0));
+    }
+
+    /** Returns true if a later build's counts can be compared with it. */
+    public boolean hasCounts() {
+        return !counts.isEmpty() || !onlyNew.isEmpty();
+    }
+
     /** Returns true if it rests on so few pairs that all forks of a build may have been unusual. */
     public boolean hasFewPairs() {
         return pairs() > 0 && pairs() < ComparedForks.FEWEST;

@@ -36,7 +36,7 @@ record BuildProject(Path folder, Optional<Checkout> checkout) {
         if (!options.scenarios() || options.command().isPresent() || home.isEmpty()) {
             boolean isOfUser = !options.scenarios()
                     && Checkout.around(real(options.folder()))
-                            .flatMap(checkout -> checkout.commit(commit))
+                            .filter(own -> own.knows(commit))
                             .isPresent();
             return of(options, home.filter(any -> !isOfUser));
         }
@@ -44,11 +44,9 @@ record BuildProject(Path folder, Optional<Checkout> checkout) {
         if (named.isPresent()) {
             Path folder = real(options.folder().resolve(named.get())).getParent();
             Optional<Checkout> checkout = Checkout.around(folder);
-            if (checkout.isPresent() && checkout.get().commit(commit).isPresent()) {
-                Optional<Path> project = Recipe.project(folder, checkout.get().top());
-                if (project.isPresent()) {
-                    return new BuildProject(project.get(), checkout);
-                }
+            if (checkout.isPresent() && checkout.get().knows(commit)) {
+                Path top = checkout.get().top();
+                return new BuildProject(Recipe.project(folder, top).orElse(top), checkout);
             }
         }
         return new BuildProject(real(home.get()), Checkout.around(home.get()));

@@ -2,6 +2,7 @@ package dev.drydock.regression.build;
 
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
+import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.Build;
 import dev.drydock.regression.BuildFiles;
 import dev.drydock.regression.ComparedBenchmark;
@@ -13,7 +14,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Provides the two builds of a comparison, and builds them if necessary. The results are copies in a cache folder, so
@@ -116,20 +117,18 @@ public final class Builds {
      * to that file, the build's own results are skipped: a second shard or a retry would compare it with itself, and pass.
      *
      * @param named what {@link #baseline} returned for these words
+     * @param wanted accepts the benchmarks that will be measured
      */
-    public Baseline baselineOf(Build current, Baseline named, String words, Optional<Path> saveTo) throws IOException {
+    public Baseline baselineOf(
+            Build current, Baseline named, String words, Optional<Path> saveTo, Predicate<Benchmark> wanted)
+            throws IOException {
         if (named.saved().isEmpty()) {
             return named;
         }
         boolean saves = saveTo.filter(Files::exists).isPresent() && Files.isSameFile(saveTo.get(), path(words));
         String files = new BuildFiles(current).checksum();
-        Set<String> methods = current.methods();
         SavedBaseline earlier = SavedBaseline.read(
-                path(words),
-                words,
-                known -> {},
-                result -> saves && isOf(result, current.name(), files),
-                benchmark -> options.scenarios() ? benchmark.isScenario() : methods.contains(benchmark.name()));
+                path(words), words, known -> {}, result -> saves && isOf(result, current.name(), files), wanted);
         return earlier.equals(new SavedBaseline(named.name(), named.saved())) ? named : saved(earlier);
     }
 

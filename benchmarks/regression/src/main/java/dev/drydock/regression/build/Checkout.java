@@ -189,6 +189,13 @@ record Checkout(Path top, Git git) {
         }
     }
 
+    /** Returns true if a name is a commit here, or a branch of a remote. */
+    boolean knows(String words) {
+        return commit(words).isPresent()
+                || git.ask("remote").lines().stream()
+                        .anyMatch(remote -> commit(remote + "/" + words).isPresent());
+    }
+
     /** Explains why a commit may be missing and how to get it; starts with a space, or is empty. */
     String hint(String words) {
         if (commit("HEAD").isEmpty()) {

@@ -10,6 +10,7 @@ import dev.drydock.regression.history.ResultFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,7 @@ import java.util.function.Predicate;
  * The newer build of a results file, with its counts.
  *
  * @param name of the build in the results
- * @param results for each benchmark, the last one that has counts, which is of an earlier build if this one left it out
+ * @param results for each benchmark and its conditions, the last one that has counts, which is of an earlier build if this one left it out
  */
 record SavedBaseline(String name, List<ComparedBenchmark> results) {
 
@@ -48,13 +49,19 @@ record SavedBaseline(String name, List<ComparedBenchmark> results) {
             throw new InputException("--against " + shown + " must have results, but it has none.");
         }
         List<ComparedBenchmark> results = preferring(contents.results(), skipped.negate());
-        List<ComparedBenchmark> own = preferring(contents.results(), result -> wanted.test(result.benchmark()));
-        Map<Benchmark, ComparedBenchmark> last = new LinkedHashMap<>();
-        results.forEach(result -> last.merge(
-                result.benchmark(),
-                result,
-                (was, now) -> now.counts().isEmpty() && now.onlyNew().isEmpty() ? was : now));
-        return new SavedBaseline(preferring(own, skipped.negate()).getLast().newBuild(), List.copyOf(last.values()));
+        Map<Benchmark, List<ComparedBenchmark>> last = new LinkedHashMap<>();
+        for (ComparedBenchmark result : results) {
+            List<ComparedBenchmark> own = last.computeIfAbsent(result.benchmark(), any -> new ArrayList<>());
+            if (own.isEmpty() || result.hasCounts()) {
+                own.removeIf(each -> !each.hasCounts() || each.conditions().equals(result.conditions()));
+                own.add(result);
+            }
+        }
+        return new SavedBaseline(
+                preferring(results, result -> wanted.test(result.benchmark()))
+                        .getLast()
+                        .newBuild(),
+                last.values().stream().flatMap(List::stream).toList());
     }
 
     private static List<ComparedBenchmark> preferring(List<ComparedBenchmark> all, Predicate<ComparedBenchmark> good) {

@@ -34,6 +34,11 @@ record ScenarioBuilds(BuildOptions options, BuildHost machine, BuildCache kept) 
     Build complete(Built built) throws IOException {
         List<Path> classPath = built.kept().classPath();
         if (ClassPath.contains(classPath, ClassPath.DRYDOCK)) {
+            options.plugins().stream()
+                    .limit(1)
+                    .forEach(plugin -> options.notes()
+                            .accept("warning: " + built.name() + " is a build of Drydock, so it runs today's " + plugin
+                                    + "."));
             return new Build(built.name(), join(classPath, plugins(0), List.of()));
         }
         if (options.plugins().isEmpty()) {

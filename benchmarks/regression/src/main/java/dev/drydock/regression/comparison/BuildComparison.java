@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -85,10 +86,16 @@ public final class BuildComparison {
      */
     public BuildComparison(Race race, Shard shard, List<ComparedBenchmark> saved, ComparisonOrigin origin) {
         Map<Benchmark, ComparedBenchmark> before = new HashMap<>();
-        for (ComparedBenchmark result : saved) {
-            before.put(result.benchmark(), result);
-            if (origin.hasOtherJdkThan(result) && race.benchmarks().contains(result.benchmark())) {
+        saved.forEach(result -> before.merge(result.benchmark(), result, origin::closer));
+        for (ComparedBenchmark result : race.benchmarks().stream()
+                .map(before::get)
+                .filter(Objects::nonNull)
+                .toList()) {
+            if (origin.hasOtherJdkThan(result)) {
                 notes.add("warning: bytes that were saved on another version of Java are not compared");
+            }
+            if (!result.flags().equals(origin.flags())) {
+                notes.add("warning: no counts were saved with this run's flags, so flags may explain a difference");
             }
         }
         List<Benchmark> common =
@@ -107,7 +114,7 @@ public final class BuildComparison {
         note("no saved counts: ", unmatched.stream());
         note(
                 "saved, but removed or not selected: ",
-                saved.stream().map(ComparedBenchmark::benchmark).filter(each -> !common.contains(each)));
+                saved.stream().map(ComparedBenchmark::benchmark).distinct().filter(each -> !common.contains(each)));
     }
 
     private void note(String start, Stream<Benchmark> some) {

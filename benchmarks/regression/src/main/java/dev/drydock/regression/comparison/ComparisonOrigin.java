@@ -6,6 +6,7 @@ import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.ComparedBenchmark.Count;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -51,6 +52,13 @@ public record ComparisonOrigin(String oldBuild, String newBuild, String machine,
     /** Returns the result of a benchmark that was not measured. */
     public ComparedBenchmark unmeasured(Benchmark benchmark) {
         return untimed(benchmark, BuildVerdict.NOT_CHECKED, new TreeMap<>(), new TreeMap<>(), 0, 0);
+    }
+
+    /** Returns the better of two saved results to compare with: that with this JDK, with these flags, or else the later one. */
+    ComparedBenchmark closer(ComparedBenchmark earlier, ComparedBenchmark later) {
+        Comparator<ComparedBenchmark> fit = Comparator.comparing((ComparedBenchmark result) -> !hasOtherJdkThan(result))
+                .thenComparing(result -> result.flags().equals(flags));
+        return fit.compare(earlier, later) > 0 ? earlier : later;
     }
 
     /** Returns true if a result is known to come from another major version of Java. */

@@ -60,7 +60,7 @@ public record AcceptedCounts(int jdk, List<Counted> all) {
             JsonNode tree = MAPPER.readTree(in.readAllBytes());
             List<Counted> all = new ArrayList<>();
             for (JsonNode line : tree.required("counts")) {
-                all.add(counted(line));
+                all.add(counted(line, ScenarioPaths.of(file)));
             }
             return new AcceptedCounts(tree.required("jdk").asInt(), all);
         } catch (JacksonException e) {
@@ -74,7 +74,7 @@ public record AcceptedCounts(int jdk, List<Counted> all) {
         }
     }
 
-    private static Counted counted(JsonNode line) {
+    private static Counted counted(JsonNode line, ScenarioPaths paths) {
         boolean scenario = line.has("scenario");
         Map<String, String> params = new TreeMap<>();
         line.path("params")
@@ -88,7 +88,9 @@ public record AcceptedCounts(int jdk, List<Counted> all) {
         line.path("varying").forEach(name -> varying.add(name.asString()));
         return new Counted(
                 new Benchmark(
-                        line.required(scenario ? "scenario" : "benchmark").asString(),
+                        scenario
+                                ? paths.read(line.get("scenario").asString())
+                                : line.required("benchmark").asString(),
                         scenario ? Benchmark.SCENARIO : "",
                         new TreeMap<>(params)),
                 new Counts(
@@ -113,7 +115,7 @@ public record AcceptedCounts(int jdk, List<Counted> all) {
     public void write(Path file) {
         StringBuilder text = new StringBuilder("{\"jdk\": " + jdk + ", \"counts\": [\n");
         for (int i = 0; i < all.size(); i++) {
-            text.append(line(all.get(i))).append(i < all.size() - 1 ? ",\n" : "\n");
+            text.append(line(all.get(i), ScenarioPaths.of(file))).append(i < all.size() - 1 ? ",\n" : "\n");
         }
         text.append("]}\n");
         byte[] plain = text.toString().getBytes(StandardCharsets.UTF_8);
@@ -135,11 +137,13 @@ public record AcceptedCounts(int jdk, List<Counted> all) {
         return bytes.toByteArray();
     }
 
-    private static String line(Counted counted) {
+    private static String line(Counted counted, ScenarioPaths paths) {
         Map<String, Object> line = new LinkedHashMap<>();
         line.put(
                 counted.isScenario() ? "scenario" : "benchmark",
-                counted.benchmark().name());
+                counted.isScenario()
+                        ? paths.written(counted.benchmark().name())
+                        : counted.benchmark().name());
         if (!counted.benchmark().params().isEmpty()) {
             line.put("params", counted.benchmark().params());
         }

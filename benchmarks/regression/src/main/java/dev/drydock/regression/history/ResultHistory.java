@@ -37,30 +37,34 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
      * @throws InputException if it is not a results file
      */
     public static ResultHistory read(Path file, double margin, Predicate<Benchmark> wanted) {
-        Collector collector = new Collector(wanted);
+        Variations variations = new Variations();
+        Collector collector = new Collector(wanted, variations);
         Optional<String> warning = ResultFile.read(file, collector::add);
-        List<Curve> curves = collector.series.entrySet().stream()
-                .sorted(Map.Entry.comparingByKey(ORDER))
-                .flatMap(benchmark -> benchmark.getValue().stream())
-                .toList()
-                .parallelStream()
-                .flatMap(each -> each.curves(
-                        margin, collector.series.get(each.benchmark()).size() > 1))
-                .toList();
+        if (variations.separate()) {
+            // Rare, and only known at the end.
+            collector = new Collector(wanted, variations);
+            warning = ResultFile.read(file, collector::add);
+        }
+        List<Curve> curves =
+                collector.series.entrySet().stream().sorted(Map.Entry.comparingByKey(ORDER)).toList().parallelStream()
+                        .flatMap(each -> each.getValue().curves(margin))
+                        .toList();
         return new ResultHistory(curves, collector.results, warning);
     }
 
     private static final class Collector {
         private final Predicate<Benchmark> wanted;
-        private final Map<Benchmark, List<ResultSeries>> series = new HashMap<>();
+        private final Variations variations;
+        private final Map<Benchmark, ResultSeries> series = new HashMap<>();
 
         /** The first name of each build, by its stem. */
         private final Map<String, List<String>> names = new HashMap<>();
 
         private int results;
 
-        private Collector(Predicate<Benchmark> wanted) {
+        private Collector(Predicate<Benchmark> wanted, Variations variations) {
             this.wanted = wanted;
+            this.variations = variations;
         }
 
         void add(ComparedBenchmark result) {
@@ -70,17 +74,8 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
             results++;
             String oldBuild = firstName(result.oldBuild());
             String newBuild = firstName(result.newBuild());
-            List<ResultSeries> known = series.computeIfAbsent(result.benchmark(), any -> new ArrayList<>());
-            Optional<ResultSeries> fitting = known.stream()
-                    .filter(each -> each.isMeasuredLike(result))
-                    .findFirst()
-                    .or(() -> known.stream()
-                            .filter(each -> !each.hasTimed(oldBuild, newBuild))
-                            .findFirst());
-            if (fitting.isEmpty()) {
-                known.add(new ResultSeries(result.benchmark()));
-            }
-            fitting.orElseGet(known::getLast).add(oldBuild, newBuild, result);
+            variations.add(oldBuild, newBuild, result);
+            series.computeIfAbsent(variations.named(result), ResultSeries::new).add(oldBuild, newBuild, result);
         }
 
         private String firstName(String build) {

@@ -108,4 +108,26 @@ class DrydockItselfTest {
                 .hasMessageContaining("has no pom.xml or build.gradle");
         assertThat(repository.built()).isZero();
     }
+
+    @Test
+    void itDoesNotStandInForTheRepositoryOfAPlugin() throws Exception {
+        Repository other = Repository.in(Files.createDirectories(place.resolve("other")));
+        other.commit("one");
+        Builds builds = new Builds(
+                new BuildOptions(
+                        other.folder(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        true,
+                        List.of(Path.of("bench.jar")),
+                        note -> {}),
+                new BuildHost(place.resolve("kept"), Optional.of(home), List.of(), "/the/jdk", Optional.empty()));
+        assertThatThrownBy(() -> builds.baseline("main")).hasMessageContaining("has no pom.xml or build.gradle");
+
+        other.git("remote", "add", "origin", ".");
+        other.git("update-ref", "refs/remotes/origin/main", "main");
+        other.git("branch", "--move", "work");
+        assertThatThrownBy(() -> builds.baseline("main")).hasMessageContaining("There is origin/main");
+        assertThat(repository.built()).isZero();
+    }
 }

@@ -112,18 +112,19 @@ class SavedBaselineTest {
         Repository.jar(repository.folder().resolve("bench.jar"), "slower");
         Build current = builds.current();
         save(current.name(), 2, "Queue.add");
-        assertThat(builds.baselineOf(current, saved(), "saved.jsonl", Optional.of(file))
+        assertThat(builds.baselineOf(current, saved(), "saved.jsonl", Optional.of(file), any -> true)
                         .build())
                 .as("the only build")
                 .contains(current);
 
         save(parent.name(), 1, "Queue.add", "Queue.poll");
         save(current.name(), 2, "Queue.add");
-        Baseline retry = builds.baselineOf(current, saved(), "saved.jsonl", Optional.of(file));
+        Baseline retry = builds.baselineOf(current, saved(), "saved.jsonl", Optional.of(file), any -> true);
 
         assertThat(retry.build()).contains(parent);
         assertThat(retry.saved()).hasSize(2);
-        assertThat(builds.baselineOf(current, saved(), "saved.jsonl", Optional.of(place.resolve("other.jsonl")))
+        assertThat(builds.baselineOf(
+                                current, saved(), "saved.jsonl", Optional.of(place.resolve("other.jsonl")), any -> true)
                         .build())
                 .contains(current);
     }
@@ -143,7 +144,7 @@ class SavedBaselineTest {
         assertThat(again.name()).isNotEqualTo(edited);
         assertThat(repository
                         .builds()
-                        .baselineOf(again, saved(), "saved.jsonl", Optional.of(saved))
+                        .baselineOf(again, saved(), "saved.jsonl", Optional.of(saved), any -> true)
                         .build()
                         .map(Build::name))
                 .contains(first);
@@ -152,7 +153,7 @@ class SavedBaselineTest {
         Build other = repository.builds().current();
         assertThat(repository
                         .builds()
-                        .baselineOf(other, saved(), "saved.jsonl", Optional.of(saved))
+                        .baselineOf(other, saved(), "saved.jsonl", Optional.of(saved), any -> true)
                         .build()
                         .map(Build::name))
                 .contains(edited);
@@ -199,7 +200,11 @@ class SavedBaselineTest {
             }
             Build current = builds.current();
             Baseline baseline = builds.baselineOf(
-                    current, builds.baseline("saved.jsonl"), "saved.jsonl", Optional.of(folder.resolve("saved.jsonl")));
+                    current,
+                    builds.baseline("saved.jsonl"),
+                    "saved.jsonl",
+                    Optional.of(folder.resolve("saved.jsonl")),
+                    any -> true);
 
             assertThat(baseline.name()).startsWith(parent);
             if (!renamed.equals("jar")) {
@@ -276,23 +281,27 @@ class SavedBaselineTest {
 
     @Test
     void jarsThatShareAFileEachHaveTheirOwnBaseline() throws Exception {
-        Path file = repository.folder().resolve("saved.jsonl");
-        Repository.jar(repository.folder().resolve("bench.jar"), "JMH S 4 ex.B S 4 ex.G S 1 m S 0");
         Build current = repository.builds().current();
-        save("0000001", 1, "ex.B.m");
-        save("0000002", 1, "ex.A.m");
-        assertThat(repository
-                        .builds()
-                        .baselineOf(current, saved(), "saved.jsonl", Optional.empty())
-                        .name())
-                .isEqualTo("0000001");
+        save("0000001", 1, "A.m");
+        save(current, 2, "B.m");
+        assertThat(baselineOfB(current)).as("a retry of its first run").isEqualTo("0000001");
 
-        save(current, 2, "ex.B.m");
-        save("0000003", 1, "ex.A.m");
-        assertThat(repository
-                        .builds()
-                        .baselineOf(current, saved(), "saved.jsonl", Optional.of(file))
-                        .name())
-                .isEqualTo("0000001");
+        save("0000002", 1, "B.m");
+        save("0000003", 1, "A.m");
+        save(current, 2, "B.m");
+        assertThat(baselineOfB(current)).isEqualTo("0000002");
+    }
+
+    private String baselineOfB(Build current) throws Exception {
+        Optional<Path> file = Optional.of(repository.folder().resolve("saved.jsonl"));
+        return repository
+                .builds()
+                .baselineOf(
+                        current,
+                        saved(),
+                        "saved.jsonl",
+                        file,
+                        each -> each.name().equals("B.m"))
+                .name();
     }
 }

@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -869,6 +870,25 @@ class BuildComparisonTest {
             assertThat(compared.result().onlyNew().containsKey(name)).isEqualTo(name.equals("misses"));
             assertThat(compared.with(List.of("a reason")).isEmpty()).isEqualTo(name.equals("misses"));
         }
+    }
+
+    @Test
+    void savedCountsAreThoseWithTheSameFlagsAndJdkIfThereAreAny() {
+        race.with("a", SAME);
+        ComparisonOrigin origin = new ComparisonOrigin("old", "new", "EPYC, JDK 21", "", "-t 4");
+        ComparedBenchmark plain = saved("a", 100, 7);
+        String line = ResultJson.write(plain).replace("\"machine\"", "\"flags\":\"-t 4\",\"machine\"");
+        List<ComparedBenchmark> saved = new ArrayList<>(
+                List.of(plain, ResultJson.read(line), ResultJson.read(line.replace("JDK 21", "JDK 25"))));
+
+        for (int turn = 0; turn < saved.size(); turn++) {
+            Collections.rotate(saved, 1);
+            assertThat(new BuildComparison(race, shard, saved, origin).notes()).isEmpty();
+        }
+        assertThat(new BuildComparison(race, shard, List.of(plain), origin).notes())
+                .singleElement()
+                .asString()
+                .contains("flags may explain");
     }
 
     @Test

@@ -81,29 +81,29 @@ class ResultHistoryTest {
                 .replace("\"machine\":\"\"", "\"machine\":\"JDK %d\",\"flags\":\"%s\"".formatted(jdk, flags)));
     }
 
+    /** The job with four threads is always four times slower than the baseline, and the other one doubles at c6. */
     @ParameterizedTest
-    @CsvSource({"-t 1, 25", "'', 25", "-t 4, 21"})
-    void resultsWithOtherFlagsOrAnotherJdkHideNoStepInAnyOrder(String flags, int jdk) throws Exception {
+    @CsvSource({"-t 1, 25, 25", "'', 25, 25", "'', 17, 25", "-t 4, 21, 21"})
+    void jobsWithOtherFlagsOrAnotherJdkKeepTheirStepsInAnyOrder(String flags, int firstJdk, int laterJdk)
+            throws Exception {
         for (int seed = 0; seed < 20; seed++) {
             lines.clear();
             Random random = new Random(seed);
-            for (int slowed = 0, other = 0; slowed < 12 || other < 12; ) {
-                // Until both have measured one build, either could be the continuation of the other.
-                if (other == 12 || (slowed < 12 && (slowed == 0 || (other > 0 && random.nextBoolean())))) {
-                    time("v1", "c" + slowed, slowed++ < 6 ? 0 : 3);
-                    measuredWith("-t 4", 25);
+            for (int own = 0, other = random.nextInt(7); own < 12 || other < 12; ) {
+                if (other == 12 || (own < 12 && random.nextBoolean())) {
+                    time("v1", "c" + own, own < 6 ? 0 : 1);
+                    measuredWith(flags, own++ < 6 ? firstJdk : laterJdk);
                 } else {
-                    time("v1", "c" + other++, 0);
-                    measuredWith(flags, jdk);
+                    time("v1", "c" + other, 3);
+                    measuredWith("-t 4", other++ < 6 && firstJdk == 17 ? 17 : 25);
                 }
             }
 
-            assertThat(history().curves())
-                    .map(curve ->
-                            curve.benchmark().params() + " " + curve.steps().size())
-                    .containsExactly(
-                            "{JDK=25, flags=-t 4} 1",
-                            "{JDK=%d, flags=%s} 0".formatted(jdk, flags.isEmpty() ? "none" : flags));
+            assertThat(history().curves().stream()
+                            .flatMap(curve -> curve.steps().stream()
+                                    .map(step -> curve.since(step).build())))
+                    .as("seed %d", seed)
+                    .containsExactly("c6");
         }
     }
 

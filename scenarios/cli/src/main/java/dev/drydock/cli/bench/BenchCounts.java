@@ -247,9 +247,13 @@ final class BenchCounts {
         if (selection.isWholeFile()) {
             for (Counted each : accepted.all()) {
                 if (each.isScenario()) {
-                    ScenarioBenchmarks.stored(each.benchmark(), file, scenario)
-                            .ifPresentOrElse(
-                                    scenarios::add, () -> add(new CountFinding.Gone(each.benchmark(), each.counts())));
+                    String name = each.benchmark().name();
+                    if (ScenarioBenchmarks.exists(name)) {
+                        scenarios.add(ScenarioBenchmarks.of(
+                                name, scenario.with(each.benchmark().params())));
+                    } else {
+                        add(new CountFinding.Gone(each.benchmark(), each.counts()));
+                    }
                 }
             }
         }

@@ -212,8 +212,13 @@ final class BenchFlags {
         return Stream.concat(
                         Stream.of("t", "tg", "bs", "opi")
                                 .flatMap(name -> value(name).map(value -> "-" + name + " " + value).stream()),
-                        // Properties and agents' options can have secrets, which must not be saved.
-                        jvmArguments().stream().filter(option -> option.matches("-X[\\w:+=.-]*")))
+                        // Paths and commands in options are not for a shared file.
+                        jvmArguments().stream()
+                                .filter(option -> option.startsWith("-X"))
+                                .map(option -> option.matches("[\\w:+=.-]*")
+                                        ? option
+                                        : "-X#" + Integer.toHexString(option.hashCode()))
+                                .sorted())
                 .collect(Collectors.joining(" "));
     }
 

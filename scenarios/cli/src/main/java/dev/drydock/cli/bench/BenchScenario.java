@@ -1,6 +1,7 @@
 package dev.drydock.cli.bench;
 
 import dev.drydock.protocol.InputException;
+import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.Build;
 import dev.drydock.regression.scenario.MeasuredScenario;
 import dev.drydock.regression.scenario.ScenarioRace;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Predicate;
 
 /** Scenarios as benchmarks; one operation is a run with one trial. */
 record BenchScenario(BenchFlags flags, List<MeasuredScenario> scenarios) implements BenchSubject {
@@ -46,6 +48,11 @@ record BenchScenario(BenchFlags flags, List<MeasuredScenario> scenarios) impleme
                 flags.time("to").orElse(LIMIT));
         ScenarioRace race = new ScenarioRace(builds, scenarios, plan, flags.jvmArguments(), log, new Random());
         return new Started(race, race::round, BenchmarkJava.own());
+    }
+
+    @Override
+    public Predicate<Benchmark> benchmarksOf(Build build) {
+        return scenarios.stream().map(MeasuredScenario::benchmark).toList()::contains;
     }
 
     @Override

@@ -1,11 +1,13 @@
 package dev.drydock.cli.bench;
 
+import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.Build;
 import dev.drydock.regression.Race;
 import dev.drydock.regression.profile.ProfiledRounds;
 import dev.drydock.regression.turns.BenchmarkJava;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** What is measured in each build: JMH benchmarks or scenarios. */
 interface BenchSubject {
@@ -28,6 +30,9 @@ interface BenchSubject {
      * @param log file for the output of the measured processes
      */
     Started start(List<Build> builds, Path log);
+
+    /** Returns a test for the benchmarks that it can measure in a build. */
+    Predicate<Benchmark> benchmarksOf(Build build);
 
     /** Planned duration of a round, which is one process of each of two builds. */
     double pairSeconds();

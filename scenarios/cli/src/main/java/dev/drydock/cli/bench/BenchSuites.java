@@ -1,6 +1,7 @@
 package dev.drydock.cli.bench;
 
 import dev.drydock.protocol.InputException;
+import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.Build;
 import dev.drydock.regression.turns.BenchmarkJava;
 import dev.drydock.regression.turns.JmhCommand;
@@ -10,7 +11,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** JMH benchmarks selected by the flags and patterns of the command line. */
 record BenchSuites(BenchFlags flags, Consumer<String> notes) implements BenchSubject {
@@ -32,6 +35,12 @@ record BenchSuites(BenchFlags flags, Consumer<String> notes) implements BenchSub
         JmhRace race = JmhRace.start(
                 builds.stream().map(Side::of).toList(), new JmhCommand(java, flags.words()), log, new Random());
         return new Started(race, race::round, java);
+    }
+
+    @Override
+    public Predicate<Benchmark> benchmarksOf(Build build) {
+        Set<String> methods = build.methods();
+        return benchmark -> methods.contains(benchmark.name());
     }
 
     @Override

@@ -16,10 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** Turns scenarios into benchmarks. */
 final class ScenarioBenchmarks {
@@ -41,22 +38,9 @@ final class ScenarioBenchmarks {
         return Gzip.plainName(word).matches("(?s).*\\.ya?ml");
     }
 
-    /**
-     * Reads a scenario that a file of counts names; empty if it is gone. Its path is relative to where it was accepted, which is
-     * the current folder, that of the file, or one above the file.
-     */
-    static Optional<MeasuredScenario> stored(Benchmark benchmark, Path counts, ScenarioOptions options) {
-        String name = benchmark.name();
-        if (Files.exists(Path.of(name)) || (isScenario(name) && !isFile(name))) {
-            return Optional.of(of(name, options.with(benchmark.params())));
-        }
-        return Stream.iterate(counts.toAbsolutePath().normalize().getParent(), Objects::nonNull, Path::getParent)
-                .map(folder -> folder.resolve(name))
-                .filter(Files::isRegularFile)
-                .findFirst()
-                .map(file -> of(file.toString(), options.with(benchmark.params())))
-                .map(found -> new MeasuredScenario(
-                        MeasuredScenario.benchmark(name, found.benchmark().params()), found.file(), found.options()));
+    /** Returns true if a scenario of this name exists. */
+    static boolean exists(String name) {
+        return Files.exists(Path.of(name)) || (isScenario(name) && !isFile(name));
     }
 
     /**

@@ -2,7 +2,6 @@ package dev.drydock.cli.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drydock.cli.given.ScenarioOptions;
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.Build;
 import dev.drydock.regression.counts.AcceptedCounts;
@@ -204,19 +203,5 @@ class BenchCountsTest {
         flags.add("-e", () -> Optional.of("C.c,A.a"));
         assertThat(new BenchSelection(AcceptedCounts.read(file), false, flags).removed(List.of()))
                 .isEmpty();
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"counts.json", "perf/counts.json"})
-    void aScenarioIsFoundFromAnyFolder(String counts, @TempDir Path folder) throws IOException {
-        Path file = Files.writeString(
-                folder.resolve("own.yaml"), "scenario: own\nduration: 1s\nnodes: { group: { protocol: raft } }\n");
-        Benchmark own = new Benchmark("own.yaml", Benchmark.SCENARIO, new TreeMap<>());
-
-        assertThat(ScenarioBenchmarks.stored(own, folder.resolve(counts), new ScenarioOptions()))
-                .hasValueSatisfying(found -> {
-                    assertThat(found.benchmark()).isEqualTo(own);
-                    assertThat(found.file()).isEqualTo(file);
-                });
     }
 }

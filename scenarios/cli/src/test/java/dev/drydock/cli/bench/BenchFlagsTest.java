@@ -78,6 +78,6 @@ class BenchFlagsTest {
     void onlyFlagsThatChangeTheWorkAreSaved() {
         assertThat(flags("-opi=5", "-f", "3", "-jvmArgs", "-Xmx1g -Dtoken=secret -Xlog:gc:/tmp/7", "-t4")
                         .ofWork())
-                .isEqualTo("-t 4 -opi 5 -Xmx1g");
+                .matches("-t 4 -opi 5 -X#\\p{XDigit}+ -Xmx1g");
     }
 }
