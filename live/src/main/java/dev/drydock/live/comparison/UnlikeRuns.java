@@ -5,25 +5,32 @@ import dev.drydock.record.Checks;
 import dev.drydock.record.Measures;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
-import dev.drydock.record.course.Completeness;
+import dev.drydock.sim.fault.ActiveFaults;
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds differences in how two runs were carried out, which would otherwise be blamed on the model. */
 public final class UnlikeRuns {
     private static final long SECOND = 1_000_000_000L;
+    private static final Pattern NUMBER = Pattern.compile("\\b\\d[\\d.,]*");
 
     private UnlikeRuns() {}
 
     /** Returns why the live trials of a variant were another experiment than the simulated ones; empty if they were not. */
     static Optional<String> why(VariantRecord simulated, VariantRecord measured, long durationNanos) {
-        boolean bothFail = failures(simulated).findAny().isPresent();
-        Optional<String> missed = failures(measured)
-                .filter(each -> !bothFail || each.violation().symptom().equals(Completeness.NOT_APPLIED))
-                .map(Verdict::detail)
+        List<String> alike = misses(simulated).map(UnlikeRuns::withoutNumbers).toList();
+        Optional<String> missed = misses(measured)
+                .filter(each -> !alike.contains(withoutNumbers(each)))
                 .findFirst();
         if (missed.isPresent()) {
             return missed.map(what -> "The live run failed 'complete' unlike the simulation: " + what + ".");
+        }
+        if (faultsWithoutVictims(measured) > faultsWithoutVictims(simulated)) {
+            return Optional.of(
+                    "A fault found no node to hit more often than in any simulated trial, as when a real restart"
+                            + " delays the next leader.");
         }
         long patience = TrialData.Served.PATIENCE_NANOS;
         VariantRecord hasty = durationNanos < patience ? simulated : measured;
@@ -42,11 +49,24 @@ public final class UnlikeRuns {
 
     /** Returns what each trial that failed {@code complete} has missed. */
     public static Stream<String> misses(VariantRecord variant) {
-        return failures(variant).map(Verdict::detail);
+        return variant.trials().stream()
+                .flatMap(trial -> Verdict.failed(trial.verdicts(), Checks.COMPLETE).stream())
+                .map(Verdict::detail);
     }
 
-    private static Stream<Verdict> failures(VariantRecord variant) {
-        return variant.trials().stream().flatMap(trial -> Verdict.failed(trial.verdicts(), Checks.COMPLETE).stream());
+    /** Stored runs have their misses only as text, and no two trials have the same times and counts. */
+    private static String withoutNumbers(String miss) {
+        return NUMBER.matcher(miss).replaceAll("");
+    }
+
+    /** Returns the most in any trial. A repeated fault passes {@code complete} if it hits once. */
+    private static long faultsWithoutVictims(VariantRecord variant) {
+        return variant.trials().stream()
+                .mapToLong(trial -> trial.timeline().stream()
+                        .filter(event -> event.text().equals(ActiveFaults.NO_VICTIM))
+                        .count())
+                .max()
+                .orElse(0);
     }
 
     /** Returns the sum of the means of a measure over all services. */

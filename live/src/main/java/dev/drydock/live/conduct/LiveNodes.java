@@ -34,7 +34,7 @@ final class LiveNodes implements NodeMeans {
     private final Map<NodeId, SortedSet<NodeId>> cuts = new TreeMap<>();
     private final MissedFaults<Damage> missed;
 
-    /** By node: the strengths of its lasting faults. */
+    /** By node: the strengths of its faults. Those that act once are counted, and never end. */
     private final Map<String, Map<Damage, Double>> damages = new ConcurrentHashMap<>();
 
     /** By node: the {@linkplain RunLog#instant instant} of its last restart. */
@@ -179,13 +179,17 @@ final class LiveNodes implements NodeMeans {
         Map<String, Double> body = Double.isNaN(amount) ? Map.of() : Map.of("amount", amount);
         if (damage == Damage.SLOW_PROCESSOR) {
             processes.slow(node, amount);
-        } else if (damage.lasts()) {
-            Map<Damage, Double> next = new HashMap<>(damages(node));
-            next.put(damage, damage.isNone(amount) ? 0 : 1 + Math.abs(amount));
-            changeDamages(node, next);
-            commands.set(node, path, body);
         } else {
-            commands.once(node, path, body);
+            Map<Damage, Double> next = new HashMap<>(damages(node));
+            if (damage.lasts()) {
+                next.put(damage, damage.isNone(amount) ? 0 : 1 + Math.abs(amount));
+                changeDamages(node, next);
+                commands.set(node, path, body);
+            } else {
+                next.merge(damage, 1.0, Double::sum);
+                changeDamages(node, next);
+                commands.once(node, path, body);
+            }
         }
         if (damage == Damage.FULL_DISK && amount == 0) {
             awaitHalt(node);
@@ -208,6 +212,7 @@ final class LiveNodes implements NodeMeans {
     /** Reports the faults that are still due at the end of the load, and have never reached their nodes. */
     void endLoad() {
         names(nodes()).forEach(node -> changeDamages(node, Map.of()));
+        missed.close();
     }
 
     /** The end of a full disk restarts the nodes that it has halted, so their reports must not still be on the way. */

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -38,6 +39,9 @@ final class LiveServers implements ServerMeans {
     private final BitSet unlisted = new BitSet();
 
     private final MissedFaults<ServerState> missed;
+
+    /** By server: the share of its speed that faults take. A pause hides that, so it is the last one known. */
+    private final Map<String, Double> slowness = new ConcurrentHashMap<>();
 
     /**
      * Finds the servers of a service among the members of a run.
@@ -149,17 +153,22 @@ final class LiveServers implements ServerMeans {
     /** Reports the faults that are still due at the end of the load, and have never reached their servers. */
     void endLoad() {
         conditions.forEach((server, due) -> reportMissed(servers.get(server).name(), due, Condition.WELL));
+        missed.close();
     }
 
     private void reportMissed(String server, Condition previous, Condition next) {
-        missed.change(server, previous.down() ? Map.of() : effects(previous), effects(next));
+        Map<ServerState, Double> due = previous.down() ? Map.of() : effects(server, previous);
+        if (!next.paused()) {
+            slowness.put(server, 1 - next.speed());
+        }
+        missed.change(server, due, effects(server, next));
     }
 
-    private static Map<ServerState, Double> effects(Condition condition) {
+    private Map<ServerState, Double> effects(String server, Condition condition) {
         return Arrays.stream(ServerState.values())
                 .collect(Collectors.toMap(effect -> effect, effect -> switch (effect) {
                     case FROZEN -> condition.paused() ? 1.0 : 0;
-                    case SLOWED -> 1 - condition.speed();
+                    case SLOWED -> slowness.getOrDefault(server, 0.0);
                     case SILENT -> condition.stalled() ? 1.0 : 0;
                     case LEAKING -> condition.loses();
                     case ERRING -> condition.errors();

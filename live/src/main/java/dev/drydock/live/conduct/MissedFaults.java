@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class MissedFaults<E> {
     private final Processes processes;
     private final Map<String, Strengths<E>> byProcess = new ConcurrentHashMap<>();
+    private volatile boolean closed;
 
     /**
      * The greatest strengths of the current faults.
@@ -36,6 +37,9 @@ final class MissedFaults<E> {
      * @param next the effects from now on
      */
     void change(String process, Map<E, Double> due, Map<E, Double> next) {
+        if (closed) {
+            return;
+        }
         Strengths<E> known =
                 byProcess.computeIfAbsent(process, any -> new Strengths<>(new HashMap<>(), new HashMap<>()));
         Map<E, Double> now = processes.state(process) == NodeMeans.State.STARTING ? known.owed() : known.reached();
@@ -54,5 +58,10 @@ final class MissedFaults<E> {
             known.reached().put(effect, Math.min(reached, lasting));
             known.owed().put(effect, Math.min(owed, lasting));
         }
+    }
+
+    /** Ignores all later changes, which come after the load. */
+    void close() {
+        closed = true;
     }
 }

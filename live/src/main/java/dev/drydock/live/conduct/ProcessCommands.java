@@ -2,7 +2,6 @@ package dev.drydock.live.conduct;
 
 import dev.drydock.live.conduct.Control.ControlException;
 import dev.drydock.live.fleet.FleetException;
-import dev.drydock.live.outcome.ControllerAction.What;
 import dev.drydock.live.process.ControlPort;
 import dev.drydock.sim.fault.NodeMeans;
 import java.util.ArrayDeque;
@@ -106,7 +105,6 @@ final class ProcessCommands {
     /** Records a fault that could not be injected. */
     void missed(String what) {
         runLog.addMissing(what);
-        runLog.log(What.NOT_APPLIED, "-", what);
     }
 
     /** Sends a setting to a process, and keeps it for {@link #catchUp}. */

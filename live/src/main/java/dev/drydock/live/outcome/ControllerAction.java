@@ -35,8 +35,6 @@ public record ControllerAction(
         CONDITION,
         /** The load ended during a restart or a passing fault: of the service in the text, or of the group if that is empty. */
         RECOVERING,
-        /** A fault could not be applied to a real process, for the reason in the text. */
-        NOT_APPLIED,
         /** The trial is over. The group's remaining faults are undone next, which is no part of it. */
         HEALING,
         /** From now on the members may be those of each list in the text. Commas separate lists, and spaces nodes. */

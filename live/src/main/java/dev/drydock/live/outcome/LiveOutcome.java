@@ -231,7 +231,7 @@ public final class LiveOutcome {
         replay.progress().ifPresent(verdicts::add);
         List<String> missing = new ArrayList<>(MissingParts.in(data));
         replay.leadership.missing().ifPresent(missing::add);
-        verdicts.add(MissingParts.marked(Completeness.verdict(missing, endings), data));
+        verdicts.add(Completeness.verdict(missing, endings));
         return verdicts;
     }
 

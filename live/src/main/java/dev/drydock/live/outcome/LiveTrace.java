@@ -63,8 +63,7 @@ public final class LiveTrace {
             case RESUMED -> plain(time, name, What.RESUME, text);
             case CUT, FAULT -> plain(time, NOBODY, What.FAULT, text);
             case OVER -> plain(time, NOBODY, What.HEAL, text);
-            case UNREACHABLE, MEMBERS, LEARNERS, CONDITION, RECOVERING, NOT_APPLIED, HEALING, HANDOVER ->
-                Optional.empty();
+            case UNREACHABLE, MEMBERS, LEARNERS, CONDITION, RECOVERING, HEALING, HANDOVER -> Optional.empty();
             case ASKED -> plain(time, NOBODY, What.REMARK, "asked: " + text);
             case DONE -> plain(time, NOBODY, What.REMARK, "done: " + text);
             case REFUSED -> plain(time, NOBODY, What.REMARK, "refused: " + text);

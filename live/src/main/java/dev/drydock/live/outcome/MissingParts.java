@@ -1,8 +1,5 @@
 package dev.drydock.live.outcome;
 
-import dev.drydock.record.Verdict;
-import dev.drydock.record.Violation;
-import dev.drydock.record.course.Completeness;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,19 +15,5 @@ final class MissingParts {
         }
         missing.addAll(data.missing());
         return missing;
-    }
-
-    /** Returns the verdict of {@code complete}, with a symptom if a fault could not be applied. */
-    static Verdict marked(Verdict complete, TrialData data) {
-        return data.actions().stream()
-                .filter(action -> action.what() == ControllerAction.What.NOT_APPLIED)
-                .findFirst()
-                .map(first -> Verdict.broken(
-                                complete.name(),
-                                complete.detail(),
-                                Violation.of(Completeness.NOT_APPLIED, Violation.NO_TIME)
-                                        .withGist(first.text()))
-                        .withEndings(complete.endings()))
-                .orElse(complete);
     }
 }

@@ -313,7 +313,7 @@ final class Replay {
                 condition.changes(now);
                 layout.learners = List.of(text.split(" "));
             }
-            case CONDITION, NOT_APPLIED -> {}
+            case CONDITION -> {}
             case RECOVERING -> recovering |= text.isEmpty();
             case HEALING -> beforeHealing = judgeProgress();
             case OVER ->

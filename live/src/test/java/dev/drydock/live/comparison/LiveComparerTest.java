@@ -17,19 +17,21 @@ import dev.drydock.record.LiveRecord.Sampled;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TrialRecord;
+import dev.drydock.record.TrialRecordBuilder;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.VariantRecordBuilder;
 import dev.drydock.record.Verdict;
-import dev.drydock.record.Violation;
-import dev.drydock.record.course.Completeness;
 import dev.drydock.record.course.LowerBounds;
 import dev.drydock.record.files.LiveFiles;
 import dev.drydock.record.files.RunFolder;
+import dev.drydock.sim.fault.ActiveFaults;
 import dev.drydock.stats.Summaries;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -75,8 +77,9 @@ class LiveComparerTest {
     @CsvSource({
         ",, false",
         "a crash,, true",
-        "a crash at 2.1 s, a crash at 2 s, false",
-        "a late crash, a drain, true",
+        "a crash at 2.156 s, a crash at 2 s, false",
+        "a crash of n1, a crash of n2, true",
+        "a crash, a drain, true",
         ", a drain, false"
     })
     void aFaultThatOnlyTheLiveRunMissedGivesNoVerdict(String live, String simulated, boolean undecided) {
@@ -84,6 +87,29 @@ class LiveComparerTest {
                 missing(new Runs(1, 1).run(10), simulated), missing(new Runs(2, 3).run(3), live), Runs.NOTHING_SEEN);
 
         assertFlawed(comparison, undecided, live + " had no effect.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0, false", "1, 0, true", "2, 2, false", "3, 2, true", "0, 1, false"})
+    void aRepeatedFaultThatHitsLessOftenLiveGivesNoVerdict(int live, int simulated, boolean undecided) {
+        LiveComparison comparison = compare(
+                hitting(new Runs(1, 1).run(10), simulated), hitting(new Runs(2, 3).run(3), live), Runs.NOTHING_SEEN);
+
+        assertFlawed(comparison, undecided, "found no node");
+    }
+
+    private static Runs.Made hitting(Runs.Made made, int misses) {
+        VariantRecord only = made.run().variants().getFirst();
+        List<TimelineEvent> remarks = Collections.nCopies(
+                misses, new TimelineEvent(0, TimelineEvent.Kind.REMARK, "-", 0, ActiveFaults.NO_VICTIM));
+        VariantRecord remarked = VariantRecordBuilder.builder(only)
+                .trials(only.trials().stream()
+                        .map(trial -> TrialRecordBuilder.builder(trial)
+                                .timeline(remarks)
+                                .build())
+                        .toList())
+                .build();
+        return new Runs.Made(made.run().withVariants(List.of(remarked)), made.blocks());
     }
 
     /** Without a flaw, these runs differ beyond their tolerances. */
@@ -98,12 +124,8 @@ class LiveComparerTest {
 
     private static Runs.Made missing(Runs.Made made, String fault) {
         VariantRecord only = made.run().variants().getFirst();
-        List<Verdict> checks = fault == null
-                ? List.of()
-                : List.of(Verdict.broken(
-                        Checks.COMPLETE,
-                        fault + " had no effect",
-                        Violation.of(fault.contains("late") ? Completeness.NOT_APPLIED : "", Violation.NO_TIME)));
+        List<Verdict> checks =
+                fault == null ? List.of() : List.of(Verdict.broken(Checks.COMPLETE, fault + " had no effect"));
         VariantRecord checked = VariantRecordBuilder.builder(only)
                 .trials(only.trials().stream()
                         .map(trial -> trial.withVerdicts(checks))

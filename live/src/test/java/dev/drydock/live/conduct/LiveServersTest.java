@@ -22,11 +22,13 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -187,20 +189,41 @@ class LiveServersTest {
         assertThat(ports.logbook.missing()).singleElement().asString().endsWith("could not make it silent");
     }
 
-    @Test
+    static Stream<Arguments> aFaultThatRanAndOneThatIsMissed() {
+        return Stream.of(
+                Arguments.of(new Trouble.Errors(0.01), new Trouble.Errors(0.9)),
+                Arguments.of(new Trouble.Slow(2), new Trouble.Slow(3)));
+    }
+
+    @ParameterizedTest
     @Tag("simulation")
-    void aMildFaultDoesNotStandInForAStrongOneThatARestartMisses() {
-        Trouble mild = new Trouble.Errors(0.01);
+    @MethodSource("aFaultThatRanAndOneThatIsMissed")
+    void aMildFaultDoesNotStandInForAStrongOneThatARestartMisses(Trouble mild, Trouble strong) {
         startsSlowly = true;
         setTroubles(mild);
-        setTroubles(mild, new Trouble.Crash(false));
-        setTroubles(mild);
-        setTroubles(mild, new Trouble.Errors(0.9));
+        setTroubles(mild, new Trouble.Pause());
+        setTroubles(mild, new Trouble.Pause(), new Trouble.Crash(false));
+        setTroubles(mild, new Trouble.Pause());
+        setTroubles(mild, strong);
         assertThat(ports.logbook.missing()).isEmpty();
 
         setTroubles(mild);
 
         assertThat(ports.logbook.missing()).hasSize(1);
+    }
+
+    @Test
+    @Tag("simulation")
+    void aFaultThatRanIsNotMissedWhenItEndsAfterTheLoad() {
+        Trouble errors = new Trouble.Errors(0.2);
+        startsSlowly = true;
+        setTroubles(errors);
+        setTroubles(errors, new Trouble.Crash(false));
+        setTroubles(errors);
+        servers.endLoad();
+        setTroubles();
+
+        assertThat(ports.logbook.missing()).isEmpty();
     }
 
     static List<Trouble> troublesOfARunningServer() {

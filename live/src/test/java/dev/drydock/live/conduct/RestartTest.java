@@ -114,17 +114,20 @@ class RestartTest {
     /** A number slows the disk by that factor, and each comma begins another instant. The load ends after the last one. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            3, start, 1                          | 1
-            3, start                             | 1
-            3, 1                                 | 0
-            3, start 1                           | 0
-            3, start, ready, crash start, 1      | 0
-            3, start, crash, 1                   | 1
-            start, 2, 6, ready, 1                | 0
+            3, start, 1                               | 1
+            3, start                                  | 1
+            start, jump                               | 1
+            start, jump, ready                        | 0
+            3, 1                                      | 0
+            3, start 1                                | 0
+            3, start, ready, crash start, 1           | 0
+            3, start, crash, 1                        | 1
+            start, 2, 6, ready, 1                     | 0
             2, start, ready, crash start, 6, 2, ready | 1
             """)
     void aFaultThatARestartingNodeNeverReceivesIsMissing(String script, int missing) {
         ports.register("n1", "/control/slow-disk", body -> null);
+        ports.register("n1", "/control/clock-jump", body -> null);
         List<NodeId> first = List.of(new NodeId(1));
         LiveNodes nodes = new LiveNodes(
                 new RunPlan.Group(first, first, 1, null, null, null, null, false, 0, List.of()),
@@ -139,6 +142,7 @@ class RestartTest {
             for (String step : steps.split(" ", -1)) {
                 switch (step) {
                     case "start" -> nodes.start(first);
+                    case "jump" -> nodes.damage(Damage.CLOCK_JUMP, new TreeMap<>(Map.of(first.getFirst(), 1.0)));
                     case "crash" -> nodes.crash(first, false);
                     case "ready" -> {
                         CompletableFuture<Boolean> caughtUp = new CompletableFuture<>();

@@ -732,7 +732,7 @@ class CalibrateTruthTest {
                         api.replace("constant", "poisson"),
                         api.replace("speed: 1", "faults: [{ at: 1s, crash: s1 }]")))
                 .allSatisfy(other -> assertThat(
-                                compare(live, file("other", other), "{}").err())
+                                compare(live, file("other", other), truth).err())
                         .containsIgnoringWhitespaces("its load, faults or operator differ"));
     }
 

@@ -14,11 +14,13 @@ import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.live.LiveResults;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
+import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.live.HostMeasurements;
 import dev.drydock.scenario.model.WorldModel;
 import dev.drydock.scenario.run.Records;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.spec.TrafficSpec;
+import dev.drydock.sim.service.traffic.RequestDraws;
 import dev.drydock.sim.workload.WorkloadSpec;
 import java.util.List;
 import java.util.Optional;
@@ -88,18 +90,19 @@ final class LiveComparisons {
     /** Returns false if the scenarios of two runs are known to differ in what happens to their systems. */
     static boolean haveSameLoadAndFaults(RunFolder live, RunFolder simulated) {
         try {
-            Scenario one = RecordedScenario.loaded(live.read(), live, live, Protocols.builtIn())
-                    .scenario();
-            Scenario other = RecordedScenario.loaded(simulated.read(), simulated, live, Protocols.builtIn())
-                    .scenario();
-            return haveSameLoadAndFaults(one, other);
+            List<Variant> theirs = RecordedScenario.loaded(simulated.read(), simulated, live, Protocols.builtIn())
+                    .variants();
+            return RecordedScenario.loaded(live.read(), live, live, Protocols.builtIn()).variants().stream()
+                    .allMatch(one -> theirs.stream()
+                            .filter(other -> other.settings().equals(one.settings()))
+                            .allMatch(other -> haveSameLoadAndFaults(one.scenario(), other.scenario())));
         } catch (InputException unreadable) {
             // The comparison warns of that.
             return true;
         }
     }
 
-    static boolean haveSameLoadAndFaults(Scenario one, Scenario other) {
+    private static boolean haveSameLoadAndFaults(Scenario one, Scenario other) {
         return one.workload()
                         .map(WorkloadSpec::arrivals)
                         .equals(other.workload().map(WorkloadSpec::arrivals))
@@ -111,13 +114,19 @@ final class LiveComparisons {
                                 one.services().get(i), other.services().get(i)));
     }
 
-    /** With a model's work, the same requests are another share of the capacity. */
+    /** With a model's work, the same requests are another {@code load}, which is rounded. */
     private static boolean haveSameLoadAndFaults(ServiceSpec one, ServiceSpec other) {
         return one.servers().faults().equals(other.servers().faults())
                 && one.traffic()
                         .map(TrafficSpec::arrivals)
                         .equals(other.traffic().map(TrafficSpec::arrivals))
-                && (one.traffic().map(TrafficSpec::load).equals(other.traffic().map(TrafficSpec::load))
-                        || !one.work().equals(other.work()));
+                && Math.abs(rate(one) - rate(other)) <= rate(one) / 100;
+    }
+
+    private static double rate(ServiceSpec service) {
+        return service.traffic()
+                .map(traffic ->
+                        RequestDraws.arrivals(service, traffic).meanPerSecond().orElse(0.0))
+                .orElse(0.0);
     }
 }

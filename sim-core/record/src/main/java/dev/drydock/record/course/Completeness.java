@@ -34,9 +34,6 @@ public final class Completeness {
     /** What a service that is down has. */
     public static final String NO_SERVER = "no server that answers";
 
-    /** The symptom of a live trial in which a fault could not be applied to a real process. */
-    public static final String NOT_APPLIED = "fault not applied";
-
     /** Maximum number of items listed in the verdict; others are only counted. */
     private static final int MOST_LISTED = 3;
 
