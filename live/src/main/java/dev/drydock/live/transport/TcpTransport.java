@@ -42,7 +42,7 @@ public final class TcpTransport<M> implements Transport<M> {
     private final RefusalLog refusalLog;
     private final PeerListener acceptor;
     private final SortedMap<Integer, PeerLink> links = new TreeMap<>();
-    private final SortedMap<Integer, PeerArrivals<M>> arrivals = new TreeMap<>();
+    private final Map<Integer, PeerArrivals<M>> arrivals = new TreeMap<>();
 
     /** The last encoded message, because a message is often sent to several nodes in turn. */
     private volatile Encoded latest = new Encoded(null, new byte[0]);
