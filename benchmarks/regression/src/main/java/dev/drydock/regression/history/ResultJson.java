@@ -296,7 +296,7 @@ public final class ResultJson {
                 orEmpty(line.newFiles),
                 time.isPresent() || line.pairs == null ? 0 : line.pairs,
                 orNone(line.onlyNew),
-                line.flags == null ? "" : line.flags);
+                orEmpty(line.flags));
     }
 
     private static Change change(Other other, Line line) {

@@ -153,7 +153,7 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
                 || other.durationNanos() != measured.durationNanos()
                 || other.warmupNanos() != measured.warmupNanos()) {
             warnOfOtherScenario(named, "its title, first service, duration or warm-up differs");
-        } else if (!LiveComparisons.haveSameLoadAndFaults(GivenRun.folder(record), model)) {
+        } else if (!LiveComparisons.haveSameLoadAndFaults(measured, GivenRun.folder(record), other, model)) {
             warnOfOtherScenario(named, "its load, faults or operator differ");
         }
     }

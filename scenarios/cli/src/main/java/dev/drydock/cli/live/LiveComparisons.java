@@ -88,11 +88,11 @@ final class LiveComparisons {
     }
 
     /** Returns false if the scenarios of two runs are known to differ in what happens to their systems. */
-    static boolean haveSameLoadAndFaults(RunFolder live, RunFolder simulated) {
+    static boolean haveSameLoadAndFaults(RunRecord measured, RunFolder live, RunRecord model, RunFolder simulated) {
         try {
-            List<Variant> theirs = RecordedScenario.loaded(simulated.read(), simulated, live, Protocols.builtIn())
+            List<Variant> theirs = RecordedScenario.loaded(model, simulated, live, Protocols.builtIn())
                     .variants();
-            return RecordedScenario.loaded(live.read(), live, live, Protocols.builtIn()).variants().stream()
+            return RecordedScenario.loaded(measured, live, live, Protocols.builtIn()).variants().stream()
                     .allMatch(one -> theirs.stream()
                             .filter(other -> other.settings().equals(one.settings()))
                             .allMatch(other -> haveSameLoadAndFaults(one.scenario(), other.scenario())));
