@@ -84,7 +84,7 @@ public final class Builds {
     }
 
     /**
-     * Returns the build to compare with.
+     * Returns the build to compare with. Of a results file, it returns only the results: {@link #baselineOf} chooses among their builds.
      *
      * @param words value of {@code --against}: a jar, a folder of jars, a commit, or a file written by {@code --save}
      * @throws InputException if it is none of these, or cannot be built
@@ -116,20 +116,18 @@ public final class Builds {
      * Returns the baseline for a build. In a results file, that is the last build with any of its benchmarks. If the command saves
      * to that file, the build's own results are skipped: a second shard or a retry would compare it with itself, and pass.
      *
-     * @param named what {@link #baseline} returned for these words
+     * @param named what {@link #baseline} returned
      * @param wanted accepts the benchmarks that will be measured
      */
-    public Baseline baselineOf(
-            Build current, Baseline named, String words, Optional<Path> saveTo, Predicate<Benchmark> wanted)
+    public Baseline baselineOf(Build current, Baseline named, Optional<Path> saveTo, Predicate<Benchmark> wanted)
             throws IOException {
         if (named.saved().isEmpty()) {
             return named;
         }
-        boolean saves = saveTo.filter(Files::exists).isPresent() && Files.isSameFile(saveTo.get(), path(words));
+        boolean saves = saveTo.filter(Files::exists).isPresent() && Files.isSameFile(saveTo.get(), path(named.name()));
         String files = new BuildFiles(current).checksum();
-        SavedBaseline earlier = SavedBaseline.read(
-                path(words), words, known -> {}, result -> saves && isOf(result, current.name(), files), wanted);
-        return earlier.equals(new SavedBaseline(named.name(), named.saved())) ? named : saved(earlier);
+        return saved(
+                SavedBaseline.among(named.saved(), result -> saves && isOf(result, current.name(), files), wanted));
     }
 
     /**
@@ -154,7 +152,7 @@ public final class Builds {
         }
         return switch (kind) {
             case JAR -> Baseline.of(finished(ofFile(words, "--against")));
-            case RESULTS -> saved(SavedBaseline.read(file, words, options.notes(), result -> false, benchmark -> true));
+            case RESULTS -> new Baseline(words, Optional.empty(), SavedBaseline.read(file, words, options.notes()));
             case JMH_JSON ->
                 throw new InputException(
                         "--against " + words + " contains JMH's own results. Their times cannot be compared"

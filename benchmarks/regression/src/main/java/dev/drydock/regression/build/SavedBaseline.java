@@ -26,18 +26,8 @@ import java.util.function.Predicate;
  */
 record SavedBaseline(String name, List<ComparedBenchmark> results) {
 
-    /**
-     * Reads the build that was measured last.
-     *
-     * @param skipped accepts the results that count only if the file has no other
-     * @param wanted accepts the benchmarks that the build should have; the file may also be that of other jars
-     */
-    static SavedBaseline read(
-            Path file,
-            String shown,
-            Consumer<String> notes,
-            Predicate<ComparedBenchmark> skipped,
-            Predicate<Benchmark> wanted) {
+    /** Reads all results of a file, which must have some. */
+    static List<ComparedBenchmark> read(Path file, String shown, Consumer<String> notes) {
         ResultFile.Contents contents;
         try {
             contents = ResultFile.read(file);
@@ -48,7 +38,18 @@ record SavedBaseline(String name, List<ComparedBenchmark> results) {
         if (contents.results().isEmpty()) {
             throw new InputException("--against " + shown + " must have results, but it has none.");
         }
-        List<ComparedBenchmark> results = preferring(contents.results(), skipped.negate());
+        return contents.results();
+    }
+
+    /**
+     * Returns the build that was measured last.
+     *
+     * @param skipped accepts the results that count only if there is no other
+     * @param wanted accepts the benchmarks that the build should have; the results may also be those of other jars
+     */
+    static SavedBaseline among(
+            List<ComparedBenchmark> all, Predicate<ComparedBenchmark> skipped, Predicate<Benchmark> wanted) {
+        List<ComparedBenchmark> results = preferring(all, skipped.negate());
         Map<Benchmark, List<ComparedBenchmark>> last = new LinkedHashMap<>();
         for (ComparedBenchmark result : results) {
             List<ComparedBenchmark> own = last.computeIfAbsent(result.benchmark(), any -> new ArrayList<>());

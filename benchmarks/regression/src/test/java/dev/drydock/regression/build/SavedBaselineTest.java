@@ -68,7 +68,16 @@ class SavedBaselineTest {
         }
     }
 
-    private Baseline saved() {
+    private Baseline saved() throws IOException {
+        return savedFor(repository.builds());
+    }
+
+    private static Baseline savedFor(Builds builds) throws IOException {
+        return builds.baselineOf(
+                new Build("now", List.of()), builds.baseline("saved.jsonl"), Optional.empty(), any -> true);
+    }
+
+    private Baseline named() {
         return repository.builds().baseline("saved.jsonl");
     }
 
@@ -112,19 +121,18 @@ class SavedBaselineTest {
         Repository.jar(repository.folder().resolve("bench.jar"), "slower");
         Build current = builds.current();
         save(current.name(), 2, "Queue.add");
-        assertThat(builds.baselineOf(current, saved(), "saved.jsonl", Optional.of(file), any -> true)
+        assertThat(builds.baselineOf(current, named(), Optional.of(file), any -> true)
                         .build())
                 .as("the only build")
                 .contains(current);
 
         save(parent.name(), 1, "Queue.add", "Queue.poll");
         save(current.name(), 2, "Queue.add");
-        Baseline retry = builds.baselineOf(current, saved(), "saved.jsonl", Optional.of(file), any -> true);
+        Baseline retry = builds.baselineOf(current, named(), Optional.of(file), any -> true);
 
         assertThat(retry.build()).contains(parent);
         assertThat(retry.saved()).hasSize(2);
-        assertThat(builds.baselineOf(
-                                current, saved(), "saved.jsonl", Optional.of(place.resolve("other.jsonl")), any -> true)
+        assertThat(builds.baselineOf(current, named(), Optional.of(place.resolve("other.jsonl")), any -> true)
                         .build())
                 .contains(current);
     }
@@ -144,7 +152,7 @@ class SavedBaselineTest {
         assertThat(again.name()).isNotEqualTo(edited);
         assertThat(repository
                         .builds()
-                        .baselineOf(again, saved(), "saved.jsonl", Optional.of(saved), any -> true)
+                        .baselineOf(again, named(), Optional.of(saved), any -> true)
                         .build()
                         .map(Build::name))
                 .contains(first);
@@ -153,7 +161,7 @@ class SavedBaselineTest {
         Build other = repository.builds().current();
         assertThat(repository
                         .builds()
-                        .baselineOf(other, saved(), "saved.jsonl", Optional.of(saved), any -> true)
+                        .baselineOf(other, named(), Optional.of(saved), any -> true)
                         .build()
                         .map(Build::name))
                 .contains(edited);
@@ -200,11 +208,7 @@ class SavedBaselineTest {
             }
             Build current = builds.current();
             Baseline baseline = builds.baselineOf(
-                    current,
-                    builds.baseline("saved.jsonl"),
-                    "saved.jsonl",
-                    Optional.of(folder.resolve("saved.jsonl")),
-                    any -> true);
+                    current, builds.baseline("saved.jsonl"), Optional.of(folder.resolve("saved.jsonl")), any -> true);
 
             assertThat(baseline.name()).startsWith(parent);
             if (!renamed.equals("jar")) {
@@ -262,7 +266,7 @@ class SavedBaselineTest {
         save(repository.git("rev-parse", "--short", "HEAD").strip(), 1, "Queue.add");
         Builds broken = new Builds(repository.options("echo no compiler; exit 1"), repository.machine());
 
-        Baseline baseline = broken.baseline("saved.jsonl");
+        Baseline baseline = savedFor(broken);
 
         assertThat(baseline.build()).isEmpty();
         assertThat(baseline.saved()).hasSize(1);
@@ -296,12 +300,7 @@ class SavedBaselineTest {
         Optional<Path> file = Optional.of(repository.folder().resolve("saved.jsonl"));
         return repository
                 .builds()
-                .baselineOf(
-                        current,
-                        saved(),
-                        "saved.jsonl",
-                        file,
-                        each -> each.name().equals("B.m"))
+                .baselineOf(current, named(), file, each -> each.name().equals("B.m"))
                 .name();
     }
 }

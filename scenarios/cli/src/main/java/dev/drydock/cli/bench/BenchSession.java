@@ -69,8 +69,7 @@ final class BenchSession {
         Optional<ResultFile> file = answers.file();
         Baseline named = builds.baseline(against);
         Build after = builds.current();
-        Baseline baseline =
-                builds.baselineOf(after, named, against, file.map(ResultFile::path), subject.benchmarksOf(after));
+        Baseline baseline = builds.baselineOf(after, named, file.map(ResultFile::path), subject.benchmarksOf(after));
         if (baseline.build()
                 .filter(before -> before.classPath().equals(after.classPath()))
                 .isPresent()) {
