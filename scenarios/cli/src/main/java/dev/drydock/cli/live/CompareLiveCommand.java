@@ -30,7 +30,6 @@ import dev.drydock.report.live.LiveResults;
 import dev.drydock.report.live.LiveText;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.wording.Setup;
-import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.form.Forms;
 import dev.drydock.scenario.text.Nearest;
 import java.io.IOException;
@@ -111,7 +110,11 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
         RunFolder folder = GivenRun.folder(record);
         RunFolder model = simulated == null ? new LiveFiles(folder).simulated() : GivenRun.folder(simulated);
         RunRecord measured = folder.read();
-        checkModel(measured, model, simulated == null ? model.path() : simulated);
+        Path named = simulated == null ? model.path() : simulated;
+        checkFolders(folder, model, named);
+        Consumer<String> warn = warning -> Console.warn(spec.commandLine(), warning);
+        StoredRuns runs = new StoredRuns(folder, measured, model, warn);
+        checkScenario(measured, runs, named);
         boolean copies = !FileTree.isSame(model.path(), folder.file(LiveFiles.SIMULATED));
         boolean replaces = copies && Files.exists(folder.file(LiveFiles.SIMULATED));
         List<RunFile> written = copies
@@ -119,12 +122,10 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
                 : List.of(RunFile.REPORT, RunFile.COMPARISON);
         OwnFiles.refuse(RunFolders.inTheWay(folder, written), "and repeat the command");
 
-        checkVariants(measured, model);
+        checkVariants(measured, runs.model().variants(), model);
         LiveComparison comparison;
-        Consumer<String> warn = warning -> Console.warn(spec.commandLine(), warning);
         try (PendingFolder files = PendingFolder.in(folder, warn)) {
-            LiveResults beside =
-                    LiveComparisons.renew(folder, model, files.files(), Protocols.builtIn(), wanted(measured), warn);
+            LiveResults beside = runs.compare(wanted(measured), files.files());
             comparison = beside.comparison().orElseThrow();
             if (copies) {
                 RunFolder.create(files.files().file(LiveFiles.SIMULATED))
@@ -138,22 +139,25 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
         return comparison.holds() ? Exit.OK : Exit.FAILED;
     }
 
-    private void checkModel(RunRecord measured, RunFolder model, Path named) {
+    private void checkFolders(RunFolder folder, RunFolder model, Path named) {
         if (new LiveFiles(model).isLive()) {
             throw new InputException("--simulated must be the folder of a simulated run, but " + named
                     + " is a live run; its simulation, if it has one, is in " + named.resolve(LiveFiles.SIMULATED));
         }
-        if (simulated == null && new LiveFiles(RunFolder.open(record)).isLive() && !Files.exists(model.path())) {
+        if (simulated == null && new LiveFiles(folder).isLive() && !Files.exists(model.path())) {
             throw new EnvironmentException(record + " must have a simulation to compare with, but has none;"
                     + " run its scenario with 'drydock run', and name that run's folder with --simulated");
         }
-        RunRecord other = model.read();
+    }
+
+    private void checkScenario(RunRecord measured, StoredRuns runs, Path named) {
+        RunRecord other = runs.model();
         if (!other.title().equals(measured.title())
                 || !Setup.of(other).entry().equals(Setup.of(measured).entry())
                 || other.durationNanos() != measured.durationNanos()
                 || other.warmupNanos() != measured.warmupNanos()) {
             warnOfOtherScenario(named, "its title, first service, duration or warm-up differs");
-        } else if (!LiveComparisons.haveSameLoadAndFaults(measured, GivenRun.folder(record), other, model)) {
+        } else if (!runs.haveSameLoadAndFaults()) {
             warnOfOtherScenario(named, "its load, faults or operator differ");
         }
     }
@@ -165,8 +169,7 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
                         + "), so differences need not be errors of the simulation");
     }
 
-    private void checkVariants(RunRecord measured, RunFolder model) {
-        List<VariantRecord> theirs = model.read().variants();
+    private void checkVariants(RunRecord measured, List<VariantRecord> theirs, RunFolder model) {
         List<String> lacking = IntStream.range(0, measured.variants().size())
                 .filter(i -> theirs.stream()
                         .noneMatch(
