@@ -3,6 +3,7 @@ package dev.drydock.trial;
 import dev.drydock.orchestrator.deployment.ShardMachines;
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.Measure;
+import dev.drydock.record.course.Miss;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.cluster.ClusterRun;
 import dev.drydock.sim.machine.MachineFaults;
@@ -57,7 +58,7 @@ public enum MachineFaultsKind implements PartKind<MachinesSpec> {
         public void measure(Map<String, Double> measures) {}
 
         @Override
-        public List<String> missing() {
+        public List<Miss> misses() {
             return faults.tooLate();
         }
 

@@ -3,26 +3,28 @@ package dev.drydock.live.comparison;
 import dev.drydock.live.outcome.TrialData;
 import dev.drydock.record.Checks;
 import dev.drydock.record.Measures;
+import dev.drydock.record.TimelineEvent.Mark;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
-import dev.drydock.sim.fault.ActiveFaults;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds differences in how two runs were carried out, which would otherwise be blamed on the model. */
 public final class UnlikeRuns {
     private static final long SECOND = 1_000_000_000L;
-    private static final Pattern NUMBER = Pattern.compile("\\b\\d[\\d.,]*");
 
     private UnlikeRuns() {}
 
     /** Returns why the live trials of a variant were another experiment than the simulated ones; empty if they were not. */
     static Optional<String> why(VariantRecord simulated, VariantRecord measured, long durationNanos) {
-        List<String> alike = misses(simulated).map(UnlikeRuns::withoutNumbers).toList();
-        Optional<String> missed = misses(measured)
-                .filter(each -> !alike.contains(withoutNumbers(each)))
+        Set<List<String>> simulatedMisses =
+                incomplete(simulated).map(each -> each.violation().misses()).collect(Collectors.toSet());
+        Optional<String> missed = incomplete(measured)
+                .filter(each -> !isAmong(each.violation().misses(), simulatedMisses))
+                .map(Verdict::detail)
                 .findFirst();
         if (missed.isPresent()) {
             return missed.map(what -> "The live run failed 'complete' unlike the simulation: " + what + ".");
@@ -47,23 +49,21 @@ public final class UnlikeRuns {
                 : Optional.empty();
     }
 
-    /** Returns what each trial that failed {@code complete} has missed. */
-    public static Stream<String> misses(VariantRecord variant) {
-        return variant.trials().stream()
-                .flatMap(trial -> Verdict.failed(trial.verdicts(), Checks.COMPLETE).stream())
-                .map(Verdict::detail);
+    /** Returns the verdicts of the trials that failed {@code complete}. */
+    public static Stream<Verdict> incomplete(VariantRecord variant) {
+        return variant.trials().stream().flatMap(trial -> Verdict.failed(trial.verdicts(), Checks.COMPLETE).stream());
     }
 
-    /** Stored runs have their misses only as text, and no two trials have the same times and counts. */
-    private static String withoutNumbers(String miss) {
-        return NUMBER.matcher(miss).replaceAll("");
+    /** Returns true if one of the other trials has all of these misses, or may have: older runs do not list theirs. */
+    private static boolean isAmong(List<String> misses, Set<List<String>> others) {
+        return others.stream().anyMatch(other -> other.isEmpty() || other.containsAll(misses));
     }
 
     /** Returns the most in any trial. A repeated fault passes {@code complete} if it hits once. */
     private static long faultsWithoutVictims(VariantRecord variant) {
         return variant.trials().stream()
                 .mapToLong(trial -> trial.timeline().stream()
-                        .filter(event -> event.text().equals(ActiveFaults.NO_VICTIM))
+                        .filter(event -> event.mark() == Mark.NO_VICTIM)
                         .count())
                 .max()
                 .orElse(0);

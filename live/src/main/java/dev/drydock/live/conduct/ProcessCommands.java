@@ -3,6 +3,7 @@ package dev.drydock.live.conduct;
 import dev.drydock.live.conduct.Control.ControlException;
 import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.process.ControlPort;
+import dev.drydock.record.course.Miss;
 import dev.drydock.sim.fault.NodeMeans;
 import java.util.ArrayDeque;
 import java.util.Map;
@@ -104,7 +105,7 @@ final class ProcessCommands {
 
     /** Records a fault that could not be injected. */
     void missed(String what) {
-        runLog.addMissing(what);
+        runLog.addMissing(Miss.ofApparatus(what));
     }
 
     /** Sends a setting to a process, and keeps it for {@link #catchUp}. */

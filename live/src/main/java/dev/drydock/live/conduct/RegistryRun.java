@@ -4,6 +4,7 @@ import dev.drydock.live.discovery.Unserved;
 import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.plan.Plans;
 import dev.drydock.live.system.Systems;
+import dev.drydock.record.course.Miss;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,10 +60,10 @@ final class RegistryRun {
                     ? new Unserved(List.of(), false)
                     : Plans.json().treeToValue(answer, Unserved.class);
             if (!unserved.complete()) {
-                runLog.addMissing(balancer
+                runLog.addMissing(Miss.ofApparatus(balancer
                         + (answer == null
                                 ? " did not report its lost requests"
-                                : " reported only its first " + Unserved.MOST + " lost requests"));
+                                : " reported only its first " + Unserved.MOST + " lost requests")));
             }
             all.add(unserved);
         }

@@ -3,7 +3,9 @@ package dev.drydock.live.conduct;
 import dev.drydock.live.outcome.ControllerAction;
 import dev.drydock.live.outcome.ControllerAction.What;
 import dev.drydock.record.Disruption;
+import dev.drydock.record.TimelineEvent.Mark;
 import dev.drydock.record.TraceEvent;
+import dev.drydock.record.course.Miss;
 import dev.drydock.sim.fault.FaultObserver;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -15,7 +17,7 @@ import java.util.function.LongSupplier;
 final class RunLog implements FaultObserver {
     private final List<ControllerAction> actions = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
-    private final Set<String> missing = new LinkedHashSet<>();
+    private final Set<Miss> missing = new LinkedHashSet<>();
     private LongSupplier instant = () -> 0;
 
     /** Sets what supplies the {@link ControllerAction#instant} of each action. */
@@ -51,8 +53,8 @@ final class RunLog implements FaultObserver {
     }
 
     @Override
-    public void remarked(String text) {
-        log(What.REMARK, "-", text);
+    public void foundNoVictim() {
+        log(What.NO_VICTIM, "-", Mark.NO_VICTIM.text());
     }
 
     @Override
@@ -67,12 +69,12 @@ final class RunLog implements FaultObserver {
         }
     }
 
-    /** Adds something planned that did not take place, in a few words. */
-    synchronized void addMissing(String what) {
+    /** Adds something planned that did not take place. */
+    synchronized void addMissing(Miss what) {
         missing.add(what);
     }
 
-    synchronized List<String> missing() {
+    synchronized List<Miss> missing() {
         return List.copyOf(missing);
     }
 

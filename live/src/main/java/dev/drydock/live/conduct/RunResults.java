@@ -9,6 +9,7 @@ import dev.drydock.live.outcome.MachineUse;
 import dev.drydock.live.outcome.TenantUse;
 import dev.drydock.live.process.LiveEvent;
 import dev.drydock.record.LiveRecord;
+import dev.drydock.record.course.Miss;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -24,7 +25,7 @@ import java.util.OptionalLong;
  * @param counted readings of the processes' counters
  * @param live measurements of the machine and the processes
  * @param use how busy the machine was
- * @param missing planned node faults and operator tasks that did not take place, a few words each
+ * @param missing planned node faults and operator tasks that did not take place
  * @param stoppedNanos when the run was stopped, if that was before all requests had ended; empty otherwise
  * @param unserved of each balancer that has a registry
  * @param version of the real store, registry or proxy, such as {@code 3.4.23}; empty if there is none or it is not known
@@ -39,7 +40,7 @@ public record RunResults(
         List<CounterReading> counted,
         LiveRecord live,
         MachineUse use,
-        List<String> missing,
+        List<Miss> missing,
         OptionalLong stoppedNanos,
         List<Unserved> unserved,
         String version,

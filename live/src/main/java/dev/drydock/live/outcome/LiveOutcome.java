@@ -13,6 +13,7 @@ import dev.drydock.record.TrialRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.course.Completeness;
 import dev.drydock.record.course.Cost;
+import dev.drydock.record.course.Miss;
 import dev.drydock.record.course.OperationStats;
 import dev.drydock.record.course.Recording;
 import dev.drydock.record.course.Window;
@@ -229,7 +230,9 @@ public final class LiveOutcome {
     private List<Verdict> verdicts(List<Ending> endings) {
         List<Verdict> verdicts = new ArrayList<>();
         replay.progress().ifPresent(verdicts::add);
-        List<String> missing = new ArrayList<>(MissingParts.in(data));
+        List<Miss> missing = new ArrayList<>();
+        data.operations().filter(List::isEmpty).ifPresent(none -> missing.add(Miss.NO_OPERATION));
+        missing.addAll(data.missing());
         replay.leadership.missing().ifPresent(missing::add);
         verdicts.add(Completeness.verdict(missing, endings));
         return verdicts;

@@ -46,7 +46,8 @@ public final class SteadyPeriod {
     public static Optional<Period> of(int variant, TrialData data, List<Usage> generators, MachineUse use, int cores) {
         long start = data.window().warmupNanos();
         long end = data.actions().stream()
-                .filter(action -> action.what() != ControllerAction.What.REMARK)
+                .filter(action -> action.what() != ControllerAction.What.REMARK
+                        && action.what() != ControllerAction.What.NO_VICTIM)
                 .mapToLong(action -> action.nanos() - data.beganNanos())
                 .filter(time -> time >= 0)
                 .reduce(data.window().endNanos(), Math::min);

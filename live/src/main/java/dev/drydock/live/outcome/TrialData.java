@@ -8,6 +8,7 @@ import dev.drydock.record.FaultBand;
 import dev.drydock.record.Operation;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.Track;
+import dev.drydock.record.course.Miss;
 import dev.drydock.record.course.Window;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +31,7 @@ import java.util.function.Function;
  * @param actions actions of the controller
  * @param operations of clients; absent without clients
  * @param services with load, the one with external requests first
- * @param missing planned node faults and operator tasks that did not take place, a few words each
+ * @param missing planned node faults and operator tasks that did not take place
  * @param counted readings of the processes' counters
  * @param operationsOffered number of operations that clients were to begin
  * @param lists what was measured of the balancers' lists, if the nodes are those of a real registry
@@ -48,7 +49,7 @@ public record TrialData(
         List<ControllerAction> actions,
         Optional<List<Attempted>> operations,
         List<Served> services,
-        List<String> missing,
+        List<Miss> missing,
         List<CounterReading> counted,
         long operationsOffered,
         Optional<Lists> lists,

@@ -23,10 +23,11 @@ import dev.drydock.record.TrialRecordBuilder;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.VariantRecordBuilder;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.course.Completeness;
 import dev.drydock.record.course.LowerBounds;
+import dev.drydock.record.course.Miss;
 import dev.drydock.record.files.LiveFiles;
 import dev.drydock.record.files.RunFolder;
-import dev.drydock.sim.fault.ActiveFaults;
 import dev.drydock.stats.Summaries;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -76,17 +77,24 @@ class LiveComparerTest {
     @ParameterizedTest
     @CsvSource({
         ",, false",
-        "a crash,, true",
-        "a crash at 2.156 s, a crash at 2 s, false",
-        "a crash of n1, a crash of n2, true",
-        "a crash, a drain, true",
-        ", a drain, false"
+        "NO_TARGET crash,, true",
+        "NO_TARGET crash, NO_TARGET crash, false",
+        "NO_TARGET crash, NO_TARGET pause, true",
+        "APPARATUS crash, NO_TARGET crash, true",
+        "TOO_LATE a;TOO_LATE b;TOO_LATE c;APPARATUS d, TOO_LATE a;TOO_LATE b;TOO_LATE c;TOO_LATE d, true",
+        "NO_TARGET crash, TOO_LATE pause;NO_TARGET crash, false",
+        "NO_TARGET crash, old, false",
+        "old, NO_TARGET crash, false",
+        "old,, true",
+        ", NO_TARGET crash, false"
     })
     void aFaultThatOnlyTheLiveRunMissedGivesNoVerdict(String live, String simulated, boolean undecided) {
         LiveComparison comparison = compare(
-                missing(new Runs(1, 1).run(10), simulated), missing(new Runs(2, 3).run(3), live), Runs.NOTHING_SEEN);
+                missing(new Runs(1, 1).run(10), simulated, "at 2 s"),
+                missing(new Runs(2, 3).run(3), live, "at 2.1 s"),
+                Runs.NOTHING_SEEN);
 
-        assertFlawed(comparison, undecided, live + " had no effect.");
+        assertFlawed(comparison, undecided, "at 2.1 s");
     }
 
     @ParameterizedTest
@@ -100,8 +108,7 @@ class LiveComparerTest {
 
     private static Runs.Made hitting(Runs.Made made, int misses) {
         VariantRecord only = made.run().variants().getFirst();
-        List<TimelineEvent> remarks = Collections.nCopies(
-                misses, new TimelineEvent(0, TimelineEvent.Kind.REMARK, "-", 0, ActiveFaults.NO_VICTIM));
+        List<TimelineEvent> remarks = Collections.nCopies(misses, TimelineEvent.Mark.NO_VICTIM.at(0, "-"));
         VariantRecord remarked = VariantRecordBuilder.builder(only)
                 .trials(only.trials().stream()
                         .map(trial -> TrialRecordBuilder.builder(trial)
@@ -122,10 +129,19 @@ class LiveComparerTest {
                 .isEqualTo(flawed);
     }
 
-    private static Runs.Made missing(Runs.Made made, String fault) {
+    /** A verdict that is "old" has only its text. */
+    private static Verdict incomplete(String misses, String text) {
+        return misses.equals("old")
+                ? Verdict.broken(Checks.COMPLETE, text)
+                : Completeness.verdict(Stream.of(misses.split(";"))
+                        .map(each -> each.split(" "))
+                        .map(words -> new Miss(Miss.Kind.valueOf(words[0]), words[1], text))
+                        .toList());
+    }
+
+    private static Runs.Made missing(Runs.Made made, String misses, String text) {
         VariantRecord only = made.run().variants().getFirst();
-        List<Verdict> checks =
-                fault == null ? List.of() : List.of(Verdict.broken(Checks.COMPLETE, fault + " had no effect"));
+        List<Verdict> checks = misses == null ? List.of() : List.of(incomplete(misses, text));
         VariantRecord checked = VariantRecordBuilder.builder(only)
                 .trials(only.trials().stream()
                         .map(trial -> trial.withVerdicts(checks))

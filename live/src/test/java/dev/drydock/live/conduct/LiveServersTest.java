@@ -14,6 +14,7 @@ import dev.drydock.live.plan.Delays;
 import dev.drydock.live.service.HangGuard;
 import dev.drydock.live.service.TestServers;
 import dev.drydock.record.Disruption;
+import dev.drydock.record.course.Miss;
 import dev.drydock.sim.fault.RecurringFaults;
 import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.random.RandomStream;
@@ -109,6 +110,7 @@ class LiveServersTest {
         world.runUntil(2 * SECOND);
 
         assertThat(faults.tooLate())
+                .map(Miss::text)
                 .satisfiesExactly(
                         delayed -> assertThat(delayed).isEqualTo("crash was delayed until after the load"),
                         planned -> assertThat(planned).startsWith("crash is planned for 5"));
@@ -186,7 +188,11 @@ class LiveServersTest {
         setTroubles(new Trouble.Crash(false));
         assertThat(ports.logbook.missing()).isEmpty();
         setTroubles(new Trouble.Crash(false), new Trouble.Crash(true));
-        assertThat(ports.logbook.missing()).singleElement().asString().endsWith("could not make it silent");
+        assertThat(ports.logbook.missing())
+                .map(Miss::text)
+                .singleElement()
+                .asString()
+                .endsWith("could not make it silent");
     }
 
     static Stream<Arguments> aFaultThatRanAndOneThatIsMissed() {
@@ -250,7 +256,11 @@ class LiveServersTest {
 
         setTroubles();
 
-        assertThat(ports.logbook.missing()).singleElement().asString().endsWith("had no effect");
+        assertThat(ports.logbook.missing())
+                .map(Miss::text)
+                .singleElement()
+                .asString()
+                .endsWith("had no effect");
     }
 
     @ParameterizedTest
@@ -264,7 +274,11 @@ class LiveServersTest {
 
         servers.endLoad();
 
-        assertThat(ports.logbook.missing()).singleElement().asString().endsWith("had no effect");
+        assertThat(ports.logbook.missing())
+                .map(Miss::text)
+                .singleElement()
+                .asString()
+                .endsWith("had no effect");
     }
 
     @ParameterizedTest
@@ -303,7 +317,9 @@ class LiveServersTest {
         setTroubles(new Trouble.Slow(4));
         assertThat(ports.logbook.missing()).isEmpty();
         ports.processes.commands().set("api-s2", "/control/unknown", List.of());
-        assertThat(ports.logbook.missing()).containsExactly("api-s2 did not accept a fault (/control/unknown)");
+        assertThat(ports.logbook.missing())
+                .map(Miss::text)
+                .containsExactly("api-s2 did not accept a fault (/control/unknown)");
     }
 
     @Test

@@ -27,6 +27,7 @@ import dev.drydock.record.TraceEvent;
 import dev.drydock.record.TrialOutcome;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.course.Miss;
 import dev.drydock.record.course.Window;
 import dev.drydock.record.files.OldFaults;
 import java.util.ArrayList;
@@ -353,7 +354,7 @@ class LiveOutcomeTest {
                 happenings,
                 operations,
                 List.of(),
-                missing,
+                missing.stream().map(Miss::other).toList(),
                 counted,
                 operations.map(List::size).orElse(0),
                 Optional.empty(),

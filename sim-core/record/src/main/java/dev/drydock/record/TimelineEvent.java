@@ -29,7 +29,9 @@ public record TimelineEvent(long timeNanos, Kind kind, String node, long term, S
         /** A period begins in which a list lacks a server that answers. */
         UNLISTED("answers, but is not listed"),
         /** Either period ends. */
-        RIGHT_AGAIN("the lists are no longer wrong about it");
+        RIGHT_AGAIN("the lists are no longer wrong about it"),
+        /** The selector of a fault matched nothing. */
+        NO_VICTIM("a fault found no node to hit");
 
         private final String text;
 

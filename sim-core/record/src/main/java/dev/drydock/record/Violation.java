@@ -14,9 +14,17 @@ import java.util.regex.Pattern;
  * @param gist the first thing that went wrong, without its time or advice; empty if the verdict's detail is no longer
  * @param trials in which the check failed
  * @param shard the one in which it happened, from 1; 0 without shards
+ * @param misses for {@link Checks#COMPLETE}, the kind and the subject of everything that did not happen; empty in older runs
  */
 public record Violation(
-        String symptom, long nanos, List<String> nodes, List<Long> terms, String gist, int trials, int shard) {
+        String symptom,
+        long nanos,
+        List<String> nodes,
+        List<Long> terms,
+        String gist,
+        int trials,
+        int shard,
+        List<String> misses) {
     public static final long NO_TIME = -1;
 
     /** One of which nothing more is known. */
@@ -28,11 +36,12 @@ public record Violation(
     public Violation {
         nodes = List.copyOf(nodes);
         terms = List.copyOf(terms);
+        misses = misses == null ? List.of() : List.copyOf(misses);
     }
 
     /** Creates one that belongs to no shard. */
     public Violation(String symptom, long nanos, List<String> nodes, List<Long> terms, String gist, int trials) {
-        this(symptom, nanos, nodes, terms, gist, trials, 0);
+        this(symptom, nanos, nodes, terms, gist, trials, 0, List.of());
     }
 
     /** Returns one that showed at a moment of one trial. */
@@ -66,16 +75,21 @@ public record Violation(
 
     /** Returns it with another gist. */
     public Violation withGist(String other) {
-        return new Violation(symptom, nanos, nodes, terms, other, trials, shard);
+        return new Violation(symptom, nanos, nodes, terms, other, trials, shard, misses);
     }
 
     /** Returns it as the first of this many failed trials. */
     public Violation firstOf(int failed) {
-        return new Violation(symptom, nanos, nodes, terms, gist, failed, shard);
+        return new Violation(symptom, nanos, nodes, terms, gist, failed, shard, misses);
     }
 
     /** Returns it as that of a shard, from 1. */
     public Violation inShard(int number) {
-        return new Violation(symptom, nanos, nodes, terms, gist, trials, number);
+        return new Violation(symptom, nanos, nodes, terms, gist, trials, number, misses);
+    }
+
+    /** Returns it with other misses. */
+    public Violation withMisses(List<String> others) {
+        return new Violation(symptom, nanos, nodes, terms, gist, trials, shard, others);
     }
 }

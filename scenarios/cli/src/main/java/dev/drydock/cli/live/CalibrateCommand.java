@@ -17,6 +17,7 @@ import dev.drydock.record.Circumstance;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.Verdict;
 import dev.drydock.record.files.LiveFiles;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.wording.Quantities;
@@ -96,7 +97,8 @@ public final class CalibrateCommand implements Callable<Integer>, StopsImmediate
         Circumstance.BUSY.of(run).ifPresent(busy -> Console.warn(spec.commandLine(), busy));
         run.warnings().forEach(each -> Console.warn(spec.commandLine(), each));
         run.variants().stream()
-                .flatMap(UnlikeRuns::misses)
+                .flatMap(UnlikeRuns::incomplete)
+                .map(Verdict::detail)
                 .findFirst()
                 .ifPresent(missed -> Console.warn(
                         spec.commandLine(),

@@ -25,6 +25,7 @@ import dev.drydock.live.system.Systems;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.Circumstance;
 import dev.drydock.record.LiveRecord;
+import dev.drydock.record.course.Miss;
 import dev.drydock.scenario.live.LiveTrials.LiveOptions;
 import dev.drydock.sim.cluster.ClusterSpec;
 import dev.drydock.sim.fault.RecurringFaults;
@@ -335,9 +336,9 @@ final class LiveTrialPlan {
     }
 
     /** Returns what was planned and did not take place. After a stop, that is the rest of the load with its faults. */
-    private List<String> missing(RunResults collected) {
+    private List<Miss> missing(RunResults collected) {
         return lastedNanos(collected) < measure().durationNanos()
-                ? List.of("the load was stopped before its end")
+                ? List.of(Miss.ofApparatus("the load was stopped before its end"))
                 : Stream.concat(
                                 services.stream().flatMap(service -> service.missing(collected).stream()),
                                 collected.missing().stream())

@@ -23,6 +23,7 @@ import dev.drydock.live.plan.ServerPart;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.balance.Policy.Hears;
 import dev.drydock.record.course.Completeness;
+import dev.drydock.record.course.Miss;
 import dev.drydock.record.course.Window;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.measure.MeasureSpec;
@@ -373,7 +374,7 @@ final class ServiceMembers {
     }
 
     /** Describes its traffic if that never came or stopped. */
-    Optional<String> missing(RunResults collected) {
+    Optional<Miss> missing(RunResults collected) {
         return load.map(clients -> clients.requests(collected.results().get(loadName())))
                 .flatMap(requests -> Completeness.ofTraffic(
                         spec.name(),

@@ -8,6 +8,7 @@ import dev.drydock.engine.server.ServerMeans;
 import dev.drydock.live.conduct.InjectedFaults;
 import dev.drydock.live.conduct.RunPlan;
 import dev.drydock.protocol.balance.Randomness;
+import dev.drydock.record.course.Miss;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.fault.RecurringFaults;
 import java.util.List;
@@ -68,7 +69,7 @@ class LateFaultsTest {
             Simulation clock = new Simulation(1);
             injected.start(new Behind(clock, behind));
             clock.runUntil(20 * SECOND);
-            return group.faults().missing();
+            return group.faults().missing().stream().map(Miss::text).toList();
         }
     }
 
@@ -97,7 +98,7 @@ class LateFaultsTest {
         ofApi.start(new Behind(clock, behind::get), changed -> behind.set(15 * SECOND));
         clock.runUntil(20 * SECOND);
 
-        assertThat(ofApi.tooLate()).singleElement().asString().contains("was delayed");
+        assertThat(ofApi.tooLate()).map(Miss::text).singleElement().asString().contains("was delayed");
     }
 
     @Test
@@ -116,7 +117,7 @@ class LateFaultsTest {
         Simulation clock = new Simulation(1);
         ofApi.start(new Behind(clock, behind), changed -> {});
         clock.runUntil(20 * SECOND);
-        return ofApi.tooLate();
+        return ofApi.tooLate().stream().map(Miss::text).toList();
     }
 
     private static RecurringFaults<?, ServerMeans> serverFaults(String faults) {

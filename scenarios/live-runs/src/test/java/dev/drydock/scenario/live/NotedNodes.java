@@ -120,7 +120,7 @@ class NotedNodes implements NodeMeans, FaultObserver {
     }
 
     @Override
-    public void remarked(String text) {}
+    public void foundNoVictim() {}
 
     @Override
     public void traced(TraceEvent.What what, String text) {}

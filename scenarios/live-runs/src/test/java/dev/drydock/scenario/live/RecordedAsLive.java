@@ -16,6 +16,7 @@ import dev.drydock.record.Operation;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TraceEvent;
 import dev.drydock.record.TrialOutcome;
+import dev.drydock.record.course.Miss;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.cluster.ClusterSpec;
 import dev.drydock.sim.cluster.Trial;
@@ -91,7 +92,8 @@ final class RecordedAsLive extends NotedNodes {
                 List.of(),
                 null,
                 null,
-                Stream.concat(faults.missing().stream(), failedTasks()).toList(),
+                Stream.concat(faults.missing().stream(), failedTasks().map(Miss::other))
+                        .toList(),
                 OptionalLong.empty(),
                 List.of(),
                 "",

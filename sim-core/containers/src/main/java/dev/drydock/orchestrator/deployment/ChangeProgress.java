@@ -44,7 +44,8 @@ final class ChangeProgress {
 
     /** Notes a change that is planned for later than the end of the load. */
     void tooLate(String text, long atNanos) {
-        missing.add(Completeness.tooLate(text, atNanos, spec.measure().durationNanos()));
+        missing.add(Completeness.tooLate(text, atNanos, spec.measure().durationNanos())
+                .text());
     }
 
     /** Notes a change that an operator asks for. */

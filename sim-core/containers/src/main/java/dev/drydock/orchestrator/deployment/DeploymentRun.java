@@ -367,7 +367,7 @@ public final class DeploymentRun extends Entity implements Part, EndState, Conta
         }
         all.addAll(changes.missing());
         all.addAll(upgrades.missing());
-        all.addAll(faults.tooLate());
+        faults.tooLate().forEach(miss -> all.add(miss.text()));
         return all;
     }
 

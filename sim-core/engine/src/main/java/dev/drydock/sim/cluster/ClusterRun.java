@@ -15,6 +15,7 @@ import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.course.Cost;
 import dev.drydock.record.course.Leadership;
+import dev.drydock.record.course.Miss;
 import dev.drydock.record.course.OperationMeasures;
 import dev.drydock.record.course.OperationStats;
 import dev.drydock.record.course.Recording;
@@ -78,7 +79,7 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState, E
     private boolean leadersMeasured;
 
     private Cost before;
-    private List<String> missing = List.of();
+    private List<Miss> missing = List.of();
     private long end;
 
     private ClusterRun(
@@ -390,10 +391,11 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState, E
     }
 
     @Override
-    public List<String> missing() {
+    public List<Miss> misses() {
         Optional<String> topology =
                 cluster.topology == null ? Optional.empty() : cluster.topology.missing(cluster.nodes);
-        return Stream.concat(topology.stream(), missing.stream()).toList();
+        return Stream.concat(topology.stream().map(Miss::other), missing.stream())
+                .toList();
     }
 
     @Override
@@ -409,14 +411,14 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState, E
         return store.groups.stream().allMatch(ClusterEnding::hasQuorum);
     }
 
-    private List<String> missingNow() {
-        List<String> all = new ArrayList<>();
+    private List<Miss> missingNow() {
+        List<Miss> all = new ArrayList<>();
         boolean listsNone = spec.workload()
                 .flatMap(load -> load.requests())
                 .filter(List::isEmpty)
                 .isPresent();
         if (store.clients != null && store.clients.begun() == 0 && !listsNone) {
-            all.add("no client ever began an operation");
+            all.add(Miss.NO_OPERATION);
         }
         if (store.shards == null) {
             cluster.recorder.leadership.missing().ifPresent(all::add);
@@ -424,7 +426,8 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState, E
         if (store.faults != null) {
             all.addAll(store.faults.missing());
             if (spec.group().hasGuests() && !cluster.recorder.leadership.hasRoles() && spec.aimsAtLeader()) {
-                all.add("the nodes report no roles, so no fault can find their leader: name a node instead");
+                all.add(Miss.other(
+                        "the nodes report no roles, so no fault can find their leader: name a node instead"));
             }
         }
         if (store.operator != null) {

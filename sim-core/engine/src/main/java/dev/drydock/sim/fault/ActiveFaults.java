@@ -20,9 +20,6 @@ import java.util.function.ToDoubleFunction;
 
 /** The faults in effect in a group. Combines those that overlap, and reports the start and the end of each. */
 public final class ActiveFaults {
-    /** The remark in a timeline about a fault whose selector matched nothing. */
-    public static final String NO_VICTIM = "a fault found no node to hit";
-
     /** Undoes a fault that had no effect or is permanent. */
     static final Runnable NOTHING = () -> {};
 
@@ -79,7 +76,7 @@ public final class ActiveFaults {
         List<NodeId> nodes = select(selector, List.of(), random);
         if (nodes.isEmpty()) {
             missed();
-            observer.remarked(NO_VICTIM);
+            observer.foundNoVictim();
         }
         return nodes;
     }

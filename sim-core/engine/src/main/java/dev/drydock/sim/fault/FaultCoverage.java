@@ -1,6 +1,7 @@
 package dev.drydock.sim.fault;
 
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.record.course.Miss;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -39,9 +40,9 @@ final class FaultCoverage {
         }
     }
 
-    /** Returns the faults that had no effect, a few words each with the reason. */
-    List<String> missing() {
-        List<String> missing = new ArrayList<>();
+    /** Returns the faults that had no effect. */
+    List<Miss> missing() {
+        List<Miss> missing = new ArrayList<>();
         for (int i = 0; i < specs.size(); i++) {
             switch (specs.get(i)) {
                 case FaultSpec.Once once
@@ -53,8 +54,11 @@ final class FaultCoverage {
                 case FaultSpec.RollingRestart rolling -> {
                     single(missing, i, "rolling restart", rolling.fromNanos());
                     if (left[i] > 0) {
-                        missing.add("the rolling restart had not come to " + CountText.of(left[i], "node")
-                                + " when the trial ended");
+                        missing.add(new Miss(
+                                Miss.Kind.UNFINISHED,
+                                "rolling restart",
+                                "the rolling restart had not come to " + CountText.of(left[i], "node")
+                                        + " when the trial ended"));
                     }
                 }
                 case FaultSpec.RandomFaults random -> single(missing, i, "random faults", random.fromNanos());
@@ -63,7 +67,7 @@ final class FaultCoverage {
         return missing;
     }
 
-    private void single(List<String> missing, int spec, String what, long atNanos) {
+    private void single(List<Miss> missing, int spec, String what, long atNanos) {
         starts.get(spec).missing(what, atNanos).ifPresent(missing::add);
     }
 }

@@ -15,8 +15,8 @@ public interface FaultObserver {
      */
     Runnable began(String what, Disruption disruption, boolean cuts);
 
-    /** Receives another event for the timeline. */
-    void remarked(String text);
+    /** The selector of a fault matched nothing. */
+    void foundNoVictim();
 
     /** Receives an event for the trace only. */
     void traced(TraceEvent.What what, String text);

@@ -2,6 +2,7 @@ package dev.drydock.sim.fault;
 
 import dev.drydock.engine.World;
 import dev.drydock.protocol.NodeId;
+import dev.drydock.record.course.Miss;
 import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.random.RandomStream;
 import java.util.List;
@@ -67,7 +68,7 @@ public final class FaultPlan {
     }
 
     /** Returns the planned faults that never hit anything, a few words each. */
-    public List<String> missing() {
+    public List<Miss> missing() {
         return coverage.missing();
     }
 

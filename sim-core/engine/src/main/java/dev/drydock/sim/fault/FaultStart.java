@@ -2,6 +2,7 @@ package dev.drydock.sim.fault;
 
 import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.course.Completeness;
+import dev.drydock.record.course.Miss;
 import java.util.Optional;
 
 /** Decides whether one fault of a scenario has happened: it must hit something at least once during the load. */
@@ -34,11 +35,11 @@ final class FaultStart {
     }
 
     /**
-     * Returns a few words with the reason if the fault had no effect.
+     * Returns the miss if the fault had no effect.
      *
      * @param atNanos when it is planned to start; 0 if that is random
      */
-    Optional<String> missing(String what, long atNanos) {
+    Optional<Miss> missing(String what, long atNanos) {
         if (atNanos >= end) {
             return Optional.of(Completeness.tooLate(what, atNanos, end));
         } else if (hit) {
@@ -46,8 +47,11 @@ final class FaultStart {
         } else if (triedAt >= end) {
             return Optional.of(Completeness.delayed(what));
         } else if (triedAt >= 0) {
-            return Optional.of(what + " at " + TimeText.seconds(triedAt) + " found no node to hit");
+            return Optional.of(new Miss(
+                    Miss.Kind.NO_TARGET, what, what + " at " + TimeText.seconds(triedAt) + " found no node to hit"));
         }
-        return skipped ? Optional.of(what + " was delayed until after its planned end") : Optional.empty();
+        return skipped
+                ? Optional.of(Miss.ofApparatus(what + " was delayed until after its planned end"))
+                : Optional.empty();
     }
 }

@@ -5,6 +5,7 @@ import dev.drydock.record.Disruption;
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TraceEvent;
+import dev.drydock.record.course.Miss;
 import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.random.RandomStream;
 import java.util.ArrayList;
@@ -141,7 +142,7 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> {
         }
 
         @Override
-        public void remarked(String text) {}
+        public void foundNoVictim() {}
 
         @Override
         public void traced(TraceEvent.What what, String text) {}
@@ -227,8 +228,8 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> {
                 : hit.stream().map(this::name).collect(Collectors.joining(" "));
     }
 
-    /** Returns the faults that were planned for after the end, or delayed until then in a live run; a few words each. */
-    public final List<String> tooLate() {
+    /** Returns the faults that were planned for after the end, or delayed until then in a live run. */
+    public final List<Miss> tooLate() {
         return all.stream()
                 .flatMap(series -> series.start.missing(planned(series.fault), series.atNanos).stream())
                 .toList();

@@ -8,6 +8,7 @@ import dev.drydock.record.SeriesPoint;
 import dev.drydock.record.ServerLoad;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.course.Miss;
 import dev.drydock.record.course.Recording;
 import java.util.List;
 import java.util.Map;
@@ -86,6 +87,11 @@ public interface Part {
     /** Returns what was planned but had not happened by the end of the load, each in a few words with the reason. */
     default List<String> missing() {
         return List.of();
+    }
+
+    /** Like {@link #missing}, for Drydock's own parts that also run live: a comparison needs the kinds. */
+    default List<Miss> misses() {
+        return missing().stream().map(Miss::other).toList();
     }
 
     /** Adds histograms in nanoseconds. */

@@ -353,7 +353,7 @@ public final class TrialRun {
                     verdicts,
                     Completeness.verdict(
                             parts.stream()
-                                    .flatMap(part -> part.missing().stream())
+                                    .flatMap(part -> part.misses().stream())
                                     .toList(),
                             endings));
         }

@@ -3,6 +3,7 @@ package dev.drydock.sim.operator;
 import dev.drydock.protocol.Administration;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.record.course.Completeness;
+import dev.drydock.record.course.Miss;
 import dev.drydock.sim.fault.NodeMeans;
 import dev.drydock.sim.fault.NodeSelector;
 import dev.drydock.sim.fault.Selection;
@@ -39,9 +40,9 @@ public final class Agenda {
         return specs.size();
     }
 
-    /** Returns the tasks that are planned for after the end of the run, a few words each. */
-    List<String> tooLate() {
-        List<String> all = new ArrayList<>();
+    /** Returns the tasks that are planned for after the end of the run. */
+    List<Miss> tooLate() {
+        List<Miss> all = new ArrayList<>();
         for (OperatorSpec spec : specs) {
             long at = switch (spec) {
                 case OperatorSpec.Once once ->

@@ -10,6 +10,7 @@ import dev.drydock.protocol.RequestId;
 import dev.drydock.protocol.Result;
 import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.TimelineEvent.Kind;
+import dev.drydock.record.course.Miss;
 import dev.drydock.sim.fault.NodeMeans;
 import dev.drydock.sim.node.Membership;
 import java.util.ArrayDeque;
@@ -46,7 +47,7 @@ public abstract class Operator extends Client {
     private long sequence;
     private long asked;
     private String refusal;
-    private final List<String> missing = new ArrayList<>();
+    private final List<Miss> missing = new ArrayList<>();
 
     /** Creates an operator that has not started. */
     protected Operator(World world, Agenda agenda, NodeMeans group, Membership membership, OperatorObserver observer) {
@@ -97,7 +98,10 @@ public abstract class Operator extends Client {
             List<AdminRequest> requests = agenda.begin(task, group, current != null);
             if (requests.isEmpty() && agenda.isNamed(task)) {
                 observer.remarked("the operator found no node for its task");
-                missing.add("the operator found no node for its task at " + TimeText.seconds(world().now()));
+                missing.add(new Miss(
+                        Miss.Kind.NO_TARGET,
+                        "",
+                        "the operator found no node for its task at " + TimeText.seconds(world().now())));
             }
             waiting.addAll(requests);
             schedule(agenda.next(task, due));
@@ -106,15 +110,16 @@ public abstract class Operator extends Client {
     }
 
     /**
-     * Returns the tasks of the scenario that had not succeeded when the load ended, a few words each with the reason.
+     * Returns the tasks of the scenario that had not succeeded when the load ended.
      * Random tasks are left out, because they may be refused.
      */
-    public final List<String> missing() {
-        List<String> all = new ArrayList<>(agenda.tooLate());
+    public final List<Miss> missing() {
+        List<Miss> all = new ArrayList<>(agenda.tooLate());
         all.addAll(missing);
         Stream.concat(Stream.ofNullable(transferred == null ? current : null), waiting.stream())
                 .filter(each -> !each.stubborn())
-                .forEach(each -> all.add(each.text() + " was not answered when the trial ended"));
+                .forEach(each -> all.add(new Miss(
+                        Miss.Kind.UNFINISHED, each.text(), each.text() + " was not answered when the trial ended")));
         return all;
     }
 
@@ -233,8 +238,11 @@ public abstract class Operator extends Client {
         observer.answered(current.text(), how, why);
         if (how != Kind.DONE && !current.stubborn()) {
             boolean unknown = how == Kind.GIVEN_UP && isExposed() && current.changesMembers();
-            missing.add(current.text() + " at " + TimeText.seconds(asked)
-                    + (unknown ? " was not confirmed: " : " did not come about: ") + why);
+            missing.add(new Miss(
+                    Miss.Kind.REFUSED,
+                    current.text(),
+                    current.text() + " at " + TimeText.seconds(asked)
+                            + (unknown ? " was not confirmed: " : " did not come about: ") + why));
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.drydock.sim.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drydock.record.course.Miss;
 import dev.drydock.sim.random.Distribution;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +32,11 @@ class FaultCoverageTest {
     void aFaultCountsOnlyIfItBeginsDuringTheLoad(FaultSpec fault) {
         FaultCoverage late = new FaultCoverage(List.of(fault), END);
         late.began(0, END, true);
-        assertThat(late.missing()).singleElement().asString().endsWith("was delayed until after the load");
+        assertThat(late.missing())
+                .map(Miss::text)
+                .singleElement()
+                .asString()
+                .endsWith("was delayed until after the load");
 
         FaultCoverage inTime = new FaultCoverage(List.of(fault), END);
         inTime.began(0, END - 1, true);
@@ -44,6 +49,10 @@ class FaultCoverageTest {
         coverage.rolled(0, 5 * SECOND, 1);
         coverage.rolled(0, END, 0);
 
-        assertThat(coverage.missing()).singleElement().asString().contains("had not come to 1 node");
+        assertThat(coverage.missing())
+                .map(Miss::text)
+                .singleElement()
+                .asString()
+                .contains("had not come to 1 node");
     }
 }

@@ -39,30 +39,29 @@ public final class Completeness {
 
     private Completeness() {}
 
-    /**
-     * Returns the verdict.
-     *
-     * @param missing planned events that did not happen, each as a short phrase with the reason
-     */
-    public static Verdict verdict(List<String> missing) {
-        if (missing.isEmpty()) {
+    /** Returns the verdict of a trial with these misses. */
+    public static Verdict verdict(List<Miss> misses) {
+        if (misses.isEmpty()) {
             return Verdict.held(NAME, new Evidence(1, "trial"), "everything that was planned happened");
         }
-
+        List<String> texts = misses.stream().map(Miss::text).toList();
         return Verdict.broken(
-                NAME, ListText.first(missing, MOST_LISTED, Ending.SEPARATOR), Violation.ofMissing(missing.getFirst()));
+                NAME,
+                ListText.first(texts, MOST_LISTED, Ending.SEPARATOR),
+                Violation.ofMissing(texts.getFirst())
+                        .withMisses(misses.stream().map(Miss::key).distinct().toList()));
     }
 
     /**
      * Returns the verdict of a trial that may not leave the system whole. It is not decided while a planned change is
      * still making progress.
      */
-    public static Verdict verdict(List<String> missing, List<Ending> endings) {
-        List<String> wrong = new ArrayList<>(missing);
+    public static Verdict verdict(List<Miss> misses, List<Ending> endings) {
+        List<Miss> wrong = new ArrayList<>(misses);
         endings.stream()
                 .filter(ending ->
                         ending.fails() && !ending.state().isFailedUpdate() && ending.state() != Ending.State.UNFINISHED)
-                .forEach(ending -> wrong.add(ending.explained()));
+                .forEach(ending -> wrong.add(new Miss(Miss.Kind.NOT_WHOLE, ending.subject(), ending.explained())));
         return endings.stream()
                 .filter(ending -> wrong.isEmpty() && ending.state() == Ending.State.UNFINISHED)
                 .findFirst()
@@ -79,19 +78,22 @@ public final class Completeness {
      * @param requests number of those that arrived
      * @param unanswered when those arrived that never ended
      */
-    public static Optional<String> ofTraffic(
+    public static Optional<Miss> ofTraffic(
             String service, int clients, long requests, LongStream unanswered, long endNanos) {
         if (requests == 0) {
-            return Optional.of("no request ever came to " + service);
+            return Optional.of(new Miss(Miss.Kind.NO_LOAD, service, "no request ever came to " + service));
         }
         LongSummaryStatistics stuck =
                 unanswered.filter(arrived -> arrived < endNanos - endNanos / 10).summaryStatistics();
         return clients == 0 || stuck.getCount() == 0
                 ? Optional.empty()
-                : Optional.of(Math.min(stuck.getCount(), clients) + " of " + clients + " clients of " + service
-                        + " got no answer and sent nothing more, the first from "
-                        + TimeText.seconds(stuck.getMin() / 1_000_000 * 1_000_000)
-                        + " on; a caller.timeout would free them");
+                : Optional.of(new Miss(
+                        Miss.Kind.STUCK_CLIENTS,
+                        service,
+                        Math.min(stuck.getCount(), clients) + " of " + clients + " clients of " + service
+                                + " got no answer and sent nothing more, the first from "
+                                + TimeText.seconds(stuck.getMin() / 1_000_000 * 1_000_000)
+                                + " on; a caller.timeout would free them"));
     }
 
     /**
@@ -108,13 +110,16 @@ public final class Completeness {
     }
 
     /** Describes an event that is planned for a time after the end of the trial. */
-    public static String tooLate(String what, long atNanos, long endNanos) {
-        return what + " is planned for " + TimeText.seconds(atNanos) + ", but the trial ends at "
-                + TimeText.seconds(endNanos);
+    public static Miss tooLate(String what, long atNanos, long endNanos) {
+        return new Miss(
+                Miss.Kind.TOO_LATE,
+                "",
+                what + " is planned for " + TimeText.seconds(atNanos) + ", but the trial ends at "
+                        + TimeText.seconds(endNanos));
     }
 
     /** Describes an event that was planned in time, but that a live run began too late. */
-    public static String delayed(String what) {
-        return what + " was delayed until after the load";
+    public static Miss delayed(String what) {
+        return Miss.ofApparatus(what + " was delayed until after the load");
     }
 }

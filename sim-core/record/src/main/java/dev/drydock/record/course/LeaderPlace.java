@@ -56,13 +56,16 @@ final class LeaderPlace {
     }
 
     /** Returns words for the check {@code complete} if none of the nodes has led. */
-    Optional<String> missing() {
+    Optional<Miss> missing() {
         return askedLed
                 ? Optional.empty()
-                : Optional.of(asked.getFirst() + " was to be the leader, but "
-                        + (firstLeader == NONE
-                                ? "no node was elected"
-                                : "n" + (firstLeader + 1) + " was elected instead"));
+                : Optional.of(new Miss(
+                        Miss.Kind.OTHER_LEADER,
+                        "",
+                        asked.getFirst() + " was to be the leader, but "
+                                + (firstLeader == NONE
+                                        ? "no node was elected"
+                                        : "n" + (firstLeader + 1) + " was elected instead")));
     }
 
     static Measure declared() {

@@ -102,7 +102,7 @@ public final class Leadership {
     }
 
     /** Returns words for the check {@code complete} if the protocol has leaders, but none of those nodes has led. */
-    public Optional<String> missing() {
+    public Optional<Miss> missing() {
         return played && place != null ? place.missing() : Optional.empty();
     }
 

@@ -56,6 +56,9 @@ final class LaterComponents {
 
     private static void fillVerdict(JsonNode verdict) {
         nulls(verdict, "evidence", "endings", "anomaly", "violation", "caveat");
+        if (verdict.hasNonNull("violation")) {
+            lists(verdict.path("violation"), "misses");
+        }
         verdict.path("anomaly").path("transactions").forEach(transaction -> lists(transaction, "decisive"));
     }
 

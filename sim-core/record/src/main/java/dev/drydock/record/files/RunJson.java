@@ -68,6 +68,7 @@ final class RunJson {
             .addMixIn(TimelineEvent.class, EventWithMark.class)
             .addMixIn(FaultBand.class, StoredBand.class)
             .addMixIn(Verdict.class, VerdictWithEvidence.class)
+            .addMixIn(Violation.class, ViolationWithMisses.class)
             .addMixIn(Expectation.class, ExpectationWithGrounds.class)
             .addMixIn(Cause.class, CauseWithoutDefaults.class)
             .addMixIn(RunSetup.class, WithProxyLines.class)
@@ -155,6 +156,11 @@ final class RunJson {
 
         @JsonInclude(JsonInclude.Include.NON_ABSENT)
         Optional<String> caveat();
+    }
+
+    interface ViolationWithMisses {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<String> misses();
     }
 
     interface WithProxyLines {

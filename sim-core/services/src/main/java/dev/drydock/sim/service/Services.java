@@ -13,6 +13,7 @@ import dev.drydock.record.course.CallStats;
 import dev.drydock.record.course.Completeness;
 import dev.drydock.record.course.ConnectionStats;
 import dev.drydock.record.course.ListStats;
+import dev.drydock.record.course.Miss;
 import dev.drydock.record.course.QueueMeasures;
 import dev.drydock.record.course.Recording;
 import dev.drydock.record.course.RequestMeasures;
@@ -351,8 +352,8 @@ public final class Services implements Part, EndState, Explaining {
 
     /** Returns traffic that never came or stopped, and faults that the trial does not reach. */
     @Override
-    public List<String> missing() {
-        List<String> missing = new ArrayList<>();
+    public List<Miss> misses() {
+        List<Miss> missing = new ArrayList<>();
         for (Service service : services) {
             service.spec
                     .traffic()
