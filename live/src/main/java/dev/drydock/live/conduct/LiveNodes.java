@@ -160,6 +160,7 @@ final class LiveNodes implements NodeMeans {
     @Override
     public void pause(List<NodeId> nodes) {
         readCounters.accept(names(nodes));
+        names(nodes).forEach(node -> changeDamages(node, damages(node)));
         processes.inParallel(names(nodes), processes::pause);
     }
 

@@ -31,7 +31,7 @@ final class MissedFaults<E> {
     }
 
     /**
-     * Reports a fault that ends now, and never reached its process. To be called before each change and each kill.
+     * Reports a fault that ends now, and never reached its process. To be called before each change, kill and pause.
      *
      * @param due the effects since the last call; none if the process was meant to be down
      * @param next the effects from now on

@@ -122,6 +122,8 @@ class RestartTest {
             3, start 1                                | 0
             3, start, ready, crash start, 1           | 0
             3, start, crash, 1                        | 1
+            3, start, pause, 1                        | 1
+            start pause, 3, 1                         | 0
             start, 2, 6, ready, 1                     | 0
             2, start, ready, crash start, 6, 2, ready | 1
             """)
@@ -144,6 +146,7 @@ class RestartTest {
                     case "start" -> nodes.start(first);
                     case "jump" -> nodes.damage(Damage.CLOCK_JUMP, new TreeMap<>(Map.of(first.getFirst(), 1.0)));
                     case "crash" -> nodes.crash(first, false);
+                    case "pause" -> nodes.pause(first);
                     case "ready" -> {
                         CompletableFuture<Boolean> caughtUp = new CompletableFuture<>();
                         processes.whenReady("n1", () -> caughtUp.complete(true));
