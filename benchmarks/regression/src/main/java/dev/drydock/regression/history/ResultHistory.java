@@ -37,12 +37,12 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
      * @throws InputException if it is not a results file
      */
     public static ResultHistory read(Path file, double margin, Predicate<Benchmark> wanted) {
-        Variations variations = new Variations();
-        Collector collector = new Collector(wanted, variations);
+        Collector collector = new Collector(wanted, Map.of());
         Optional<String> warning = ResultFile.read(file, collector::add);
-        if (variations.separate()) {
+        Map<Integer, List<Benchmark>> forked = collector.forked();
+        if (!forked.isEmpty()) {
             // Rare, and only known at the end.
-            collector = new Collector(wanted, variations);
+            collector = new Collector(wanted, forked);
             warning = ResultFile.read(file, collector::add);
         }
         List<Curve> curves =
@@ -54,7 +54,8 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
 
     private static final class Collector {
         private final Predicate<Benchmark> wanted;
-        private final Variations variations;
+        private final Map<Integer, List<Benchmark>> branches;
+        private final Map<Benchmark, Variations> variations = new HashMap<>();
         private final Map<Benchmark, ResultSeries> series = new HashMap<>();
 
         /** The first name of each build, by its stem. */
@@ -62,9 +63,24 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
 
         private int results;
 
-        private Collector(Predicate<Benchmark> wanted, Variations variations) {
+        /** @param branches what {@link #forked} returned in an earlier pass */
+        private Collector(Predicate<Benchmark> wanted, Map<Integer, List<Benchmark>> branches) {
             this.wanted = wanted;
-            this.variations = variations;
+            this.branches = branches;
+        }
+
+        /** Returns the branches of each result, by its number, if its benchmark has several. */
+        Map<Integer, List<Benchmark>> forked() {
+            Map<Integer, List<Benchmark>> forked = new HashMap<>();
+            variations.forEach((benchmark, its) -> {
+                if (its.hasForked()) {
+                    its.numbers(benchmark)
+                            .forEach((branch, numbers) ->
+                                    numbers.forEach(number -> forked.computeIfAbsent(number, any -> new ArrayList<>())
+                                            .add(branch)));
+                }
+            });
+            return forked;
         }
 
         void add(ComparedBenchmark result) {
@@ -74,8 +90,12 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
             results++;
             String oldBuild = firstName(result.oldBuild());
             String newBuild = firstName(result.newBuild());
-            variations.add(oldBuild, newBuild, result);
-            series.computeIfAbsent(variations.named(result), ResultSeries::new).add(oldBuild, newBuild, result);
+            variations
+                    .computeIfAbsent(result.benchmark(), any -> new Variations())
+                    .add(results, oldBuild, newBuild, result);
+            for (Benchmark branch : branches.getOrDefault(results, List.of(result.benchmark()))) {
+                series.computeIfAbsent(branch, ResultSeries::new).add(oldBuild, newBuild, result);
+            }
         }
 
         private String firstName(String build) {

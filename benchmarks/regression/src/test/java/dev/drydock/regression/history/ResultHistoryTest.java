@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ResultHistoryTest {
     private static final double MARGIN = 0.03;
@@ -99,11 +100,7 @@ class ResultHistoryTest {
                 }
             }
 
-            assertThat(history().curves().stream()
-                            .flatMap(curve -> curve.steps().stream()
-                                    .map(step -> curve.since(step).build())))
-                    .as("seed %d", seed)
-                    .containsExactly("c6");
+            assertThat(stepsOfAllCurves()).as("seed %d", seed).containsExactly("c6");
         }
     }
 
@@ -745,5 +742,46 @@ class ResultHistoryTest {
     private static Curve only(ResultHistory history) {
         assertThat(history.curves()).hasSize(1);
         return history.curves().getFirst();
+    }
+
+    /** One commit is slower under all conditions, which change at random before any are repeated or come back. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aForkWithdrawsNoStep(boolean chain) throws Exception {
+        for (int seed = 0; seed < 400; seed++) {
+            lines.clear();
+            Random random = new Random(seed);
+            int slower = random.nextInt(6, 15);
+            List<String> flags = new ArrayList<>(List.of(""));
+            for (int i = 1; i <= 20; i++) {
+                flags.add(random.nextInt(6) == 0 ? "-Xmx" + i + "g" : flags.getLast());
+                time(chain ? "c" + (i - 1) : "v1", "c" + i, i == slower || (!chain && i > slower) ? 0.5 : 0);
+                measuredWith(flags.getLast(), 25);
+            }
+            int again = random.nextInt(20, 22);
+            time(chain ? "c" + (again - 1) : "v1", "c" + again, chain ? 0 : 0.5);
+            measuredWith(random.nextBoolean() ? "-t 4" : flags.get(random.nextInt(20)), 25);
+
+            assertThat(stepsOfAllCurves()).as("seed %d", seed).containsOnly("c" + slower);
+        }
+    }
+
+    @Test
+    void jobsThatBuildTheirOwnJarsHaveTheirOwnCurves() throws Exception {
+        for (int i = 0; i < 20; i++) {
+            time("v1", "a" + i, 0);
+            measuredWith("", 25);
+            time("v1", "b" + i, i < 10 ? 0 : 0.3);
+            measuredWith("", 21);
+        }
+
+        assertThat(stepsOfAllCurves()).containsExactly("b10");
+    }
+
+    private List<String> stepsOfAllCurves() throws Exception {
+        return history().curves().stream()
+                .flatMap(curve ->
+                        curve.steps().stream().map(step -> curve.since(step).build()))
+                .toList();
     }
 }
