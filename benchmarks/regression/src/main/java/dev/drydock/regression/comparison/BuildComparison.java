@@ -3,6 +3,7 @@ package dev.drydock.regression.comparison;
 import dev.drydock.protocol.text.ListText;
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.BrokenBenchmark;
+import dev.drydock.regression.Build;
 import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.Race;
@@ -91,6 +92,9 @@ public final class BuildComparison {
                 .map(before::get)
                 .filter(Objects::nonNull)
                 .toList()) {
+            if (!Build.isSameName(result.newBuild(), origin.oldBuild())) {
+                notes.add("some counts are compared with those saved for " + result.newBuild());
+            }
             if (origin.hasOtherJdkThan(result)) {
                 notes.add("warning: bytes that were saved on another version of Java are not compared");
             }

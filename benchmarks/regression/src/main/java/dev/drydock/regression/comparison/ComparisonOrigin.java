@@ -1,6 +1,7 @@
 package dev.drydock.regression.comparison;
 
 import dev.drydock.regression.Benchmark;
+import dev.drydock.regression.Build;
 import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.ComparedBenchmark.Count;
@@ -54,10 +55,12 @@ public record ComparisonOrigin(String oldBuild, String newBuild, String machine,
         return untimed(benchmark, BuildVerdict.NOT_CHECKED, new TreeMap<>(), new TreeMap<>(), 0, 0);
     }
 
-    /** Returns the better of two saved results to compare with: that with this JDK, with these flags, or else the later one. */
+    /** Returns the better of two saved results to compare with: that with this JDK, with these flags if both are of the same code, or else the later one. */
     ComparedBenchmark closer(ComparedBenchmark earlier, ComparedBenchmark later) {
+        boolean sameCode = Build.isSameName(earlier.newBuild(), later.newBuild())
+                || (!earlier.newFiles().isEmpty() && earlier.newFiles().equals(later.newFiles()));
         Comparator<ComparedBenchmark> fit = Comparator.comparing((ComparedBenchmark result) -> !hasOtherJdkThan(result))
-                .thenComparing(result -> result.flags().equals(flags));
+                .thenComparing(result -> sameCode && result.flags().equals(flags));
         return fit.compare(earlier, later) > 0 ? earlier : later;
     }
 
