@@ -1,7 +1,6 @@
 package dev.drydock.regression.build;
 
-import java.io.IOException;
-import java.nio.file.Files;
+import dev.drydock.record.files.FileTree;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -15,7 +14,7 @@ record BuildProject(Path folder, Optional<Checkout> checkout) {
 
     /** Finds the project to build: the one that contains the current folder, otherwise Drydock's own. */
     static BuildProject of(BuildOptions options, Optional<Path> home) {
-        Path here = real(options.folder());
+        Path here = FileTree.real(options.folder());
         Optional<Checkout> checkout = Checkout.around(here);
         if (options.command().isPresent()) {
             return new BuildProject(here, checkout);
@@ -26,7 +25,7 @@ record BuildProject(Path folder, Optional<Checkout> checkout) {
         }
         // If --jar is given, the project is in the current folder.
         if (options.jar().isEmpty() && home.isPresent() && Recipe.isDrydock(home.get())) {
-            return new BuildProject(real(home.get()), Checkout.around(home.get()));
+            return new BuildProject(FileTree.real(home.get()), Checkout.around(home.get()));
         }
         return new BuildProject(here, checkout);
     }
@@ -35,21 +34,21 @@ record BuildProject(Path folder, Optional<Checkout> checkout) {
     static BuildProject with(String commit, BuildOptions options, Optional<Path> home) {
         if (!options.scenarios() || options.command().isPresent() || home.isEmpty()) {
             boolean isOfUser = !options.scenarios()
-                    && Checkout.around(real(options.folder()))
+                    && Checkout.around(FileTree.real(options.folder()))
                             .filter(own -> own.knows(commit))
                             .isPresent();
             return of(options, home.filter(any -> !isOfUser));
         }
         Optional<Path> named = options.jar().or(() -> options.plugins().stream().findFirst());
         if (named.isPresent()) {
-            Path folder = real(options.folder().resolve(named.get())).getParent();
+            Path folder = FileTree.real(options.folder().resolve(named.get())).getParent();
             Optional<Checkout> checkout = Checkout.around(folder);
             if (checkout.isPresent() && checkout.get().knows(commit)) {
                 Path top = checkout.get().top();
                 return new BuildProject(Recipe.project(folder, top).orElse(top), checkout);
             }
         }
-        return new BuildProject(real(home.get()), Checkout.around(home.get()));
+        return new BuildProject(FileTree.real(home.get()), Checkout.around(home.get()));
     }
 
     /**
@@ -57,7 +56,7 @@ record BuildProject(Path folder, Optional<Checkout> checkout) {
      * outdated. Drydock's own jar is left to its launcher.
      */
     boolean produces(Path jar) {
-        Path path = real(jar);
+        Path path = FileTree.real(jar);
         if (checkout.isEmpty()
                 || Recipe.isDrydock(folder)
                 || !path.startsWith(folder)
@@ -74,20 +73,5 @@ record BuildProject(Path folder, Optional<Checkout> checkout) {
     /** Maps a path in this checkout to a checkout of another commit; empty if it is outside of this checkout. */
     Optional<Path> within(Path file, Path worktree) {
         return checkout.map(Checkout::top).filter(file::startsWith).map(top -> worktree.resolve(top.relativize(file)));
-    }
-
-    /** Resolves symbolic links, as git does in its folder names. The file itself need not exist. */
-    static Path real(Path path) {
-        Path absolute = path.toAbsolutePath().normalize();
-        try {
-            if (Files.exists(absolute)) {
-                return absolute.toRealPath();
-            }
-        } catch (IOException e) {
-            return absolute;
-        }
-        return absolute.getParent() == null
-                ? absolute
-                : real(absolute.getParent()).resolve(absolute.getFileName());
     }
 }

@@ -2,6 +2,7 @@ package dev.drydock.regression.build;
 
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.files.FileTree;
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.Build;
 import dev.drydock.regression.BuildFiles;
@@ -92,6 +93,10 @@ public final class Builds {
     public Baseline baseline(String words) {
         try {
             checkNamed();
+            if (fallsBackOnDrydock()) {
+                options.notes()
+                        .accept("This folder has no pom.xml or build.gradle, so the benchmarks are Drydock's own.");
+            }
             options.plugins().stream()
                     .skip(1)
                     .forEach(shared -> options.notes()
@@ -323,6 +328,13 @@ public final class Builds {
                     + " everything, or a folder with all jars.");
         }
         return new Build(built.name(), classPath);
+    }
+
+    /** Returns true if Drydock's own JMH benchmarks would be built, because the current folder belongs to no project. */
+    public boolean fallsBackOnDrydock() {
+        return !options.scenarios()
+                && !FileTree.real(options.folder())
+                        .startsWith(BuildProject.of(options, machine.home()).folder());
     }
 
     /** The checkout to build if no jar is named. */

@@ -4,6 +4,7 @@ import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.CommandLineText;
+import dev.drydock.record.files.FileTree;
 import dev.drydock.regression.build.BuildCache.Kept;
 import dev.drydock.regression.build.Locks.Held;
 import dev.drydock.regression.turns.BenchmarkJava;
@@ -203,7 +204,7 @@ final class ProjectBuilds {
 
     /** Adds the options that select each jar. A jar that --jar alone would not rebuild also gets the build command. */
     private SeveralJarsException withChoices(SeveralJarsException several) {
-        Path here = BuildProject.real(options.folder());
+        Path here = FileTree.real(options.folder());
         List<List<String>> choices = new ArrayList<>();
         for (Path relative : several.jars()) {
             Path jar = project.folder().resolve(relative);
@@ -238,12 +239,12 @@ final class ProjectBuilds {
     private Optional<Path> namedWithin(Path worktree) {
         return named().flatMap(jar -> project.within(absolute(jar), worktree)
                 .or(() -> project.within(
-                        BuildProject.real(options.folder()).resolve(jar).normalize(), worktree)));
+                        FileTree.real(options.folder()).resolve(jar).normalize(), worktree)));
     }
 
     private Path absolute(Path jar) {
         Path path = options.folder().resolve(jar).toAbsolutePath().normalize();
-        return BuildProject.real(path.getParent()).resolve(path.getFileName());
+        return FileTree.real(path.getParent()).resolve(path.getFileName());
     }
 
     /** Cache name of a commit's build, which covers everything that it depends on. */

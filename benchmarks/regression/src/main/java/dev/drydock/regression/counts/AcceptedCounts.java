@@ -1,6 +1,7 @@
 package dev.drydock.regression.counts;
 
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.files.FileTree;
 import dev.drydock.record.files.FolderLock;
 import dev.drydock.record.files.Gzip;
 import dev.drydock.record.files.PendingFile;
@@ -59,8 +60,9 @@ public record AcceptedCounts(int jdk, List<Counted> all) {
         try (InputStream in = Gzip.open(file)) {
             JsonNode tree = MAPPER.readTree(in.readAllBytes());
             List<Counted> all = new ArrayList<>();
+            ScenarioPaths paths = ScenarioPaths.of(file);
             for (JsonNode line : tree.required("counts")) {
-                all.add(counted(line, ScenarioPaths.of(file)));
+                all.add(counted(line, paths));
             }
             return new AcceptedCounts(tree.required("jdk").asInt(), all);
         } catch (JacksonException e) {
@@ -87,12 +89,10 @@ public record AcceptedCounts(int jdk, List<Counted> all) {
         TreeSet<String> varying = new TreeSet<>();
         line.path("varying").forEach(name -> varying.add(name.asString()));
         return new Counted(
-                new Benchmark(
-                        scenario
-                                ? paths.read(line.get("scenario").asString())
-                                : line.required("benchmark").asString(),
+                paths.read(new Benchmark(
+                        line.required(scenario ? "scenario" : "benchmark").asString(),
                         scenario ? Benchmark.SCENARIO : "",
-                        new TreeMap<>(params)),
+                        new TreeMap<>(params))),
                 new Counts(
                         exact,
                         varying,
@@ -102,20 +102,33 @@ public record AcceptedCounts(int jdk, List<Counted> all) {
                         !scenario && !line.has(WITHOUT_JMH)));
     }
 
-    /** Applies findings to what a file has now, which another run may have changed since this one began. */
-    public static void accept(Path file, List<CountFinding> findings, int jdk) throws IOException {
-        FolderLock lock = FolderLock.of((Files.exists(file) ? file.toRealPath() : file.toAbsolutePath()).getParent());
+    /**
+     * Applies findings about these counts to what their file has now, which another run may have changed in the meantime.
+     *
+     * @throws InputException if that run used another version of Java
+     */
+    public void accept(Path file, List<CountFinding> findings, int jdkNow) throws IOException {
+        FolderLock lock = FolderLock.of(FileTree.real(file).getParent());
         try (lock) {
-            AcceptedCounts now = Files.exists(file) ? read(file) : new AcceptedCounts(jdk, List.of());
-            now.accepting(findings, jdk).write(file);
+            AcceptedCounts now = Files.exists(file) ? read(file) : new AcceptedCounts(jdkNow, List.of());
+            if (now.jdk != jdk && now.jdk != jdkNow) {
+                throw new InputException("another run has just accepted counts for JDK " + now.jdk + " in " + file
+                        + ", and this is JDK " + jdkNow + ": use a separate file for each JDK");
+            }
+            List<CountFinding> current = findings.stream()
+                    .filter(each ->
+                            !(each instanceof Same) || now.of(each.benchmark()).equals(of(each.benchmark())))
+                    .toList();
+            now.accepting(current, jdkNow).write(file);
         }
     }
 
     /** Writes the file atomically. A link stays, and its target is replaced. A compressed file stays compressed. */
     public void write(Path file) {
         StringBuilder text = new StringBuilder("{\"jdk\": " + jdk + ", \"counts\": [\n");
+        ScenarioPaths paths = ScenarioPaths.of(file);
         for (int i = 0; i < all.size(); i++) {
-            text.append(line(all.get(i), ScenarioPaths.of(file))).append(i < all.size() - 1 ? ",\n" : "\n");
+            text.append(line(all.get(i), paths)).append(i < all.size() - 1 ? ",\n" : "\n");
         }
         text.append("]}\n");
         byte[] plain = text.toString().getBytes(StandardCharsets.UTF_8);
@@ -139,13 +152,10 @@ public record AcceptedCounts(int jdk, List<Counted> all) {
 
     private static String line(Counted counted, ScenarioPaths paths) {
         Map<String, Object> line = new LinkedHashMap<>();
-        line.put(
-                counted.isScenario() ? "scenario" : "benchmark",
-                counted.isScenario()
-                        ? paths.written(counted.benchmark().name())
-                        : counted.benchmark().name());
-        if (!counted.benchmark().params().isEmpty()) {
-            line.put("params", counted.benchmark().params());
+        Benchmark benchmark = paths.written(counted.benchmark());
+        line.put(counted.isScenario() ? "scenario" : "benchmark", benchmark.name());
+        if (!benchmark.params().isEmpty()) {
+            line.put("params", benchmark.params());
         }
         Map<String, Number> exact = new LinkedHashMap<>();
         counted.counts().exact().forEach((name, value) -> exact.put(name, shortest(value)));

@@ -1,23 +1,43 @@
 package dev.drydock.regression.counts;
 
 import dev.drydock.record.files.FileTree;
+import dev.drydock.regression.Benchmark;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Converts the paths of scenarios between a file of counts, in which they start at its folder, and commands, in which they start
+ * Converts the paths of scenarios and their models between a file of counts, in which they start at its folder, and commands, in which they start
  * at the current folder. Absolute paths, ready-made scenarios and missing files keep their names.
  *
- * @param folder of the file, absolute
- * @param here the current folder, absolute
+ * @param folder of the file, without links
+ * @param here the current folder, likewise
  */
 record ScenarioPaths(Path folder, Path here) {
     static ScenarioPaths of(Path file) {
-        return new ScenarioPaths(
-                file.toAbsolutePath().normalize().getParent(), Path.of("").toAbsolutePath());
+        return new ScenarioPaths(FileTree.real(file).getParent(), FileTree.real(Path.of("")));
+    }
+
+    Benchmark read(Benchmark inFile) {
+        return converted(inFile, this::read);
+    }
+
+    Benchmark written(Benchmark inCommand) {
+        return converted(inCommand, this::written);
+    }
+
+    private static Benchmark converted(Benchmark benchmark, UnaryOperator<String> path) {
+        if (!benchmark.isScenario()) {
+            return benchmark;
+        }
+        SortedMap<String, String> params = new TreeMap<>(benchmark.params());
+        params.computeIfPresent("model", (key, name) -> path.apply(name));
+        return new Benchmark(path.apply(benchmark.name()), benchmark.mode(), params);
     }
 
     /** In files from before 0.6.0, paths start where the counts were accepted: probably here, or above the file. */
@@ -37,7 +57,7 @@ record ScenarioPaths(Path folder, Path here) {
                 .filter(file -> !new File(name).isAbsolute() && file.isFile())
                 .map(File::toPath)
                 .findFirst()
-                .filter(file -> !FileTree.isSame(file, to.resolve(name)))
+                .filter(file -> !file.equals(to.resolve(name)))
                 .map(file -> to.relativize(file.normalize()))
                 // A link on the way can make ".." lead elsewhere.
                 .filter(relative -> Files.isRegularFile(to.resolve(relative)))

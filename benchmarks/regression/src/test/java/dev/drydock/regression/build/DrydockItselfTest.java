@@ -84,6 +84,8 @@ class DrydockItselfTest {
         Build baseline = builds(elsewhere).baseline("main").build().orElseThrow();
 
         assertThat(builds(elsewhere).current()).isEqualTo(baseline);
+        assertThat(builds(elsewhere).fallsBackOnDrydock()).isTrue();
+        assertThat(builds(home.resolve("raft")).fallsBackOnDrydock()).isFalse();
         assertThat(repository.built()).isEqualTo(1);
     }
 

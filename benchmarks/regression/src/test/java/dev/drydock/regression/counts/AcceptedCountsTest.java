@@ -109,12 +109,48 @@ class AcceptedCountsTest {
 
         IntStream.range(0, 20).parallel().forEach(run -> {
             Counted own = counted("A.a" + run, "", Map.of(), run);
-            assertThatCode(() -> AcceptedCounts.accept(
-                            file, List.of(new CountFinding.New(own.benchmark(), own.counts())), 25))
+            assertThatCode(() -> new AcceptedCounts(0, List.of())
+                            .accept(file, List.of(new CountFinding.New(own.benchmark(), own.counts())), 25))
                     .doesNotThrowAnyException();
         });
 
         assertThat(AcceptedCounts.read(file).all()).hasSize(20);
         assertThat(folder.toFile().list()).containsExactly("counts.json");
+    }
+
+    @Test
+    void aSlowerRunUndoesNothingThatAnotherAccepted() throws IOException {
+        Path file = folder.resolve("counts.json");
+        Counted old = counted("A.a", "", Map.of(), 1);
+        AcceptedCounts atStart = new AcceptedCounts(25, List.of(old));
+        List<CountFinding> same = List.of(new CountFinding.Same(old.benchmark(), old.counts()));
+        AcceptedCounts meanwhile = new AcceptedCounts(25, List.of(counted("A.a", "", Map.of(), 2)));
+        meanwhile.write(file);
+
+        atStart.accept(file, same, 25);
+        assertThatThrownBy(() -> new AcceptedCounts(0, List.of()).accept(file, same, 21))
+                .hasMessageContaining("use a separate file for each JDK");
+
+        assertThat(AcceptedCounts.read(file)).isEqualTo(meanwhile);
+    }
+
+    @Test
+    void pathsStartAtTheRealFolderOfTheFile() throws IOException {
+        Path real = Files.createDirectories(folder.resolve("real/ci")).getParent();
+        Path here = Path.of("").toRealPath();
+        String scenario = here.relativize(
+                        Files.createFile(real.resolve("s.yaml")).toRealPath())
+                .toString();
+        String model = here.relativize(Files.createFile(real.resolve("m.yaml")).toRealPath())
+                .toString();
+        AcceptedCounts counts =
+                new AcceptedCounts(25, List.of(counted(scenario, Benchmark.SCENARIO, Map.of("model", model), 1)));
+
+        counts.write(Files.createSymbolicLink(folder.resolve("link"), real).resolve("ci/counts.json"));
+
+        Path file = real.resolve("ci/counts.json");
+        assertThat(file).content().contains("\"../s.yaml\"", "\"../m.yaml\"");
+        assertThat(AcceptedCounts.read(Files.createSymbolicLink(folder.resolve("counts.json"), file)))
+                .isEqualTo(counts);
     }
 }

@@ -140,7 +140,7 @@ final class BenchCounts {
         List<MeasuredScenario> scenarios = scenarios();
         List<String> patterns = selection.patterns();
         boolean hasMethods = !patterns.isEmpty() || (flags.patterns().isEmpty() && !selection.isWholeFile());
-        Optional<Build> build = hasMethods ? Optional.of(builds.apply(false).current()) : Optional.empty();
+        Optional<Build> build = hasMethods ? Optional.of(buildOfMethods()) : Optional.empty();
         if (!hasMethods) {
             flags.others(WITHOUT_METHODS)
                     .forEach(flag -> text.note("warning: -" + flag + " does not apply to scenarios"));
@@ -159,10 +159,21 @@ final class BenchCounts {
             Files.deleteIfExists(log);
         }
         if (accept) {
-            AcceptedCounts.accept(file, findings, java.feature());
+            accepted.accept(file, findings, java.feature());
         }
         text.acceptWith(selection.accepting(findings, java.feature()));
         return text.summary(findings, file, accept, java, accepted.jdk());
+    }
+
+    private Build buildOfMethods() {
+        Builds available = builds.apply(false);
+        if (available.fallsBackOnDrydock()
+                && selection.methods().stream()
+                        .anyMatch(each -> !each.benchmark().name().startsWith("dev.drydock."))) {
+            throw new InputException(file + " has counts of your own benchmarks, but this folder has no pom.xml or"
+                    + " build.gradle: run the command in your project, or use --jar or --build");
+        }
+        return available.current();
     }
 
     /** A file is for one version of Java, and scenarios run on Drydock's own. */

@@ -83,6 +83,21 @@ public final class FileTree {
         return found;
     }
 
+    /** Resolves symbolic links. The file itself need not exist. */
+    public static Path real(Path path) {
+        Path absolute = path.toAbsolutePath().normalize();
+        try {
+            if (Files.exists(absolute)) {
+                return absolute.toRealPath();
+            }
+        } catch (IOException e) {
+            return absolute;
+        }
+        return absolute.getParent() == null
+                ? absolute
+                : real(absolute.getParent()).resolve(absolute.getFileName());
+    }
+
     /** Returns true if two paths are equal, or lead to one existing file or folder. */
     public static boolean isSame(Path one, Path other) {
         try {
