@@ -11,6 +11,8 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.files.LiveFiles;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.live.LiveResults;
+import dev.drydock.scenario.NodeGroup;
+import dev.drydock.scenario.Nodes;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.load.ScenarioLoader;
@@ -22,7 +24,9 @@ import dev.drydock.sim.workload.WorkloadSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A live run and a simulated one, both read from their files. */
 final class StoredRuns {
@@ -75,7 +79,7 @@ final class StoredRuns {
         return new LiveResults(seen, Optional.of(model), Optional.of(comparison));
     }
 
-    /** Returns false if the scenarios are known to differ in what happens to their systems. */
+    /** Returns false if the scenarios are known to differ in their groups, or in what happens to their systems. */
     boolean haveSameLoadAndFaults() {
         return scenarios.stream()
                 .allMatch(both -> both.measured().variants().stream()
@@ -85,9 +89,12 @@ final class StoredRuns {
     }
 
     private static boolean haveSameLoadAndFaults(Scenario one, Scenario other) {
-        return one.workload()
-                        .map(WorkloadSpec::arrivals)
-                        .equals(other.workload().map(WorkloadSpec::arrivals))
+        return Stream.<Function<Scenario, ?>>of(
+                                each -> each.workload().map(WorkloadSpec::arrivals),
+                                each -> each.workload().map(WorkloadSpec::operations),
+                                each -> each.nodes().flatMap(Nodes::group).map(NodeGroup::protocols),
+                                each -> each.nodes().flatMap(Nodes::group).map(NodeGroup::count))
+                        .allMatch(part -> part.apply(one).equals(part.apply(other)))
                 && one.faults().equals(other.faults())
                 && one.operator().equals(other.operator())
                 && one.services().size() == other.services().size()
