@@ -73,17 +73,18 @@ public final class ActiveFaults {
 
     /** Returns the nodes that a selector matches at the moment; reports if there are none. */
     List<NodeId> select(NodeSelector selector, Randomness random) {
-        List<NodeId> nodes = select(selector, List.of(), random);
-        if (nodes.isEmpty()) {
-            missed();
-            observer.foundNoVictim();
-        }
-        return nodes;
+        return select(selector, List.of(), random);
     }
 
-    /** Returns the nodes that a selector matches at the moment, except those already taken. */
+    /** Like the other method, but leaves out the nodes that are already taken. */
     List<NodeId> select(NodeSelector selector, List<NodeId> taken, Randomness random) {
-        List<NodeId> nodes = selection.of(selector, taken, random);
+        List<NodeId> matched = selection.of(selector, random);
+        if (matched.isEmpty()) {
+            missed();
+        }
+        List<NodeId> nodes = taken.isEmpty()
+                ? matched
+                : matched.stream().filter(node -> !taken.contains(node)).toList();
         if (selected != null) {
             selected.add(nodes);
         }
@@ -102,9 +103,10 @@ public final class ActiveFaults {
         return nodes.stream().filter(node -> state.test(group.state(node))).toList();
     }
 
-    /** Counts a fault that found no node to hit. */
+    /** Reports a fault that found no node to hit. */
     void missed() {
         misses++;
+        observer.foundNoVictim();
     }
 
     /** Traces a fault that the nodes themselves report to the timeline. */

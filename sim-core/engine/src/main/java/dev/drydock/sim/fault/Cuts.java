@@ -85,10 +85,13 @@ final class Cuts {
     /** Cuts links in one direction. If the senders are "others", the receivers are selected first. */
     static Runnable oneWay(NodeSelector from, NodeSelector to, ActiveFaults faults, Randomness random) {
         boolean others = from instanceof NodeSelector.Others;
-        List<NodeId> first = faults.select(others ? to : from, List.of(), random);
+        int misses = faults.misses();
+        List<NodeId> first = faults.select(others ? to : from, random);
         List<NodeId> second = faults.select(others ? from : to, first, random);
         if (first.isEmpty() || second.isEmpty()) {
-            faults.missed();
+            if (faults.misses() == misses) {
+                faults.missed();
+            }
             return ActiveFaults.NOTHING;
         }
         List<NodeId> senders = others ? second : first;
@@ -105,6 +108,9 @@ final class Cuts {
         NodeMeans group = faults.group();
         List<NodeId> members = group.nodes().stream().filter(group::isMember).toList();
         int leader = group.leader().map(members::indexOf).orElse(-1);
+        if (shape == Partial.ISOLATED_LEADER && leader < 0) {
+            faults.missed();
+        }
         return faults.cut("topology", shape.text(), List.of(), (from, to) -> {
             int sender = members.indexOf(from);
             int receiver = members.indexOf(to);

@@ -196,6 +196,7 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> {
         }
 
         private void begin() {
+            long planned = due;
             List<Integer> hit = select(fault, random);
             String what = text(fault, names(hit));
             Occurrence occurrence = new Occurrence(fault, what, world.now());
@@ -218,7 +219,7 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> {
                 }
             });
             occurrence.undo = RecurringFaults.this.begin(fault, hit, what);
-            start.began(world.now(), true);
+            start.began(planned, world.now(), true);
         }
     }
 

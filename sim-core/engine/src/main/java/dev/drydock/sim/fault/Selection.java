@@ -16,8 +16,8 @@ public final class Selection {
         this.group = group;
     }
 
-    /** Returns the nodes that a selector matches at the moment, except those already taken. */
-    public List<NodeId> of(NodeSelector selector, List<NodeId> taken, Randomness random) {
+    /** Returns the nodes that a selector matches at the moment. */
+    public List<NodeId> of(NodeSelector selector, Randomness random) {
         List<NodeId> chosen = switch (selector) {
             case NodeSelector.Leader any -> group.leader().stream().toList();
             case NodeSelector.Follower any ->
@@ -29,9 +29,7 @@ public final class Selection {
             case NodeSelector.Others others -> group.nodes();
             case NodeSelector.Named(List<String> names) -> named(names, random);
         };
-        return taken.isEmpty()
-                ? List.copyOf(chosen)
-                : chosen.stream().filter(node -> !taken.contains(node)).toList();
+        return List.copyOf(chosen);
     }
 
     private List<NodeId> named(List<String> names, Randomness random) {

@@ -129,8 +129,7 @@ public final class Agenda {
             Function<NodeId, ? extends Administration> command,
             NodeMeans group,
             RandomStream random) {
-        return new Selection(group)
-                .of(selector, List.of(), random).stream().map(command).toList();
+        return new Selection(group).of(selector, random).stream().map(command).toList();
     }
 
     private long within(long at, long until) {

@@ -39,7 +39,7 @@ final class RandomTasks {
     }
 
     private Optional<NodeId> one(NodeSelector selector) {
-        return new Selection(group).of(selector, List.of(), random).stream().findFirst();
+        return new Selection(group).of(selector, random).stream().findFirst();
     }
 
     private Optional<Administration> replacing(NodeId joining) {
