@@ -83,8 +83,8 @@ class CompletenessTest {
                 "constant: 10/s | faults: [{ at: 20s, crash: n1 }] | crash is planned for 20 s, but the trial ends at 10 s",
                 "constant: 10/s | faults: [{ at: 0s, crash: leader }, { at: 0s, crash: leader }] | crash at 0 s found no node to hit",
                 "constant: 10/s | faults: [{ at: 0s, crash: leader }, { at: 0s, partition: [leader, follower] }] | partition at 0 s found no node",
-                "constant: 10/s | faults: [{ at: 0s, crash: leader }, { at: 0s, oneWay: { from: leader, to: others } }] | oneWay at 0 s found no node",
-                "constant: 10/s | faults: [{ at: 0s, crash: leader }, { at: 0s, topology: isolated-leader }] | topology at 0 s found no node",
+                "constant: 10/s | faults: [{ at: 0s, crash: leader }, { at: 0s, oneWay: { from: leader, to: others } }] | one-way partition at 0 s found no node",
+                "constant: 10/s | faults: [{ at: 0s, crash: leader }, { at: 0s, topology: isolated-leader }] | partial partition at 0 s found no node",
                 "constant: 10/s | faults: [{ rollingRestart: all, from: 5s, every: 4s, for: 1s }]"
                         + " | the rolling restart had not come to 1 node",
                 "constant: 10/s | operator: [{ at: 12s, transfer: n2 }] | a task of the operator is planned for 12 s",
