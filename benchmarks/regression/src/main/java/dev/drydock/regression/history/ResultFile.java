@@ -175,6 +175,10 @@ public final class ResultFile {
      * @throws InputException like {@link #read(Path)}
      */
     public static Optional<String> read(Path path, Consumer<ComparedBenchmark> results) {
+        if (Files.exists(path) && !Files.isRegularFile(path) && !Files.isDirectory(path)) {
+            throw new InputException(
+                    path + " must be a regular file, which can be read twice: save its contents first");
+        }
         requireResults(path);
         Reading reading = new Reading(results);
         try (BufferedReader lines = reader(path)) {

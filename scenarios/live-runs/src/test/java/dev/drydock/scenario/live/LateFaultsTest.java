@@ -50,7 +50,8 @@ class LateFaultsTest {
                 "{ at: 6s..7s, isolate: n1 }",
                 "{ from: 6s, every: 2s, isolate: n1 }",
                 "{ from: 6s, every: 2s, until: 7s, isolate: n1 }",
-                "{ at: 1s, for: 1s, isolate: n1 }, { at: 6s, isolate: n1 }"
+                "{ at: 1s, for: 1s, isolate: n1 }, { at: 6s, isolate: n1 }",
+                "{ from: 1s, every: 5s, for: 1s, isolate: n2 }, { at: 6s, isolate: n1 }"
             })
     void ofNodes(String faults) throws Exception {
         assertThat(missingOfNodes(faults, SECOND / 10)).isEmpty();
@@ -78,7 +79,8 @@ class LateFaultsTest {
                 "{ at: 6s, crash: s1 }",
                 "{ at: 6s..7s, crash: s1 }",
                 "{ at: 6s, every: 2s, crash: s1 }",
-                "{ at: 1s, for: 1s, crash: s1 }, { at: 6s, crash: s1 }"
+                "{ at: 1s, for: 1s, crash: s1 }, { at: 6s, crash: s1 }",
+                "{ at: 1s, every: 5s, for: 1s, slow: 1 of all }, { at: 6s, crash: s1 }"
             })
     void ofServers(String faults) {
         assertThat(missingOfServers(faults, SECOND / 10)).isEmpty();
@@ -128,26 +130,5 @@ class LateFaultsTest {
 
     private static RunPlan plan(String... lines) {
         return LiveTrialPlanTest.planned(LiveTrialPlans.spec(lines));
-    }
-
-    @Test
-    void repetitionsThatTheLoadDoesNotWaitForAreMissing() throws Exception {
-        String ofNodes = "{ from: 1s, every: 5s, for: 1s, isolate: n2 }, { at: 6s, isolate: n1 }";
-        String until = "{ from: 1s, every: 5s, for: 1s, until: 20s, isolate: n2 }, { at: 6s, isolate: n1 }";
-        String ofServers = "{ at: 1s, every: 5s, for: 1s, slow: 1 of all }, { at: 6s, crash: s1 }";
-
-        assertThat(List.of(
-                        missingOfNodes(ofNodes, SECOND / 10),
-                        missingOfNodes(until, SECOND / 10),
-                        missingOfServers(ofServers, SECOND / 10)))
-                .allMatch(List::isEmpty);
-        assertThat(List.of(
-                        missingOfNodes(ofNodes, 15 * SECOND),
-                        missingOfNodes(until, 15 * SECOND),
-                        missingOfServers(ofServers, 15 * SECOND)))
-                .allSatisfy(missing -> assertThat(missing)
-                        .satisfiesExactly(
-                                repeated -> assertThat(repeated).endsWith("the last 14 s of its plan were left out"),
-                                single -> assertThat(single).contains("was delayed")));
     }
 }

@@ -23,18 +23,18 @@ final class FaultCoverage {
     }
 
     /** See {@link FaultStart#began}. */
-    void began(int spec, long due, long now, boolean found) {
-        starts.get(spec).began(due, now, found);
+    void began(int spec, long now, boolean found) {
+        starts.get(spec).began(now, found);
     }
 
     /** See {@link FaultStart#skipped}. */
-    void skipped(int spec, long due, long until) {
-        starts.get(spec).skipped(due, until);
+    void skipped(int spec) {
+        starts.get(spec).skipped();
     }
 
     /** Records that a rolling restart reached a node, and how many nodes are left. */
     void rolled(int spec, long now, int nodesLeft) {
-        began(spec, now, now, true);
+        began(spec, now, true);
         if (now < duration) {
             left[spec] = nodesLeft;
         }

@@ -145,7 +145,7 @@ public final class FaultPlan {
                         inject(repeated.fault(), repeated.lasting(), until);
                         beginAt(due + repeated.every().sample(random));
                     } else if (due < until) {
-                        coverage.skipped(number, due, until);
+                        coverage.skipped(number);
                     }
                 }
                 case FaultSpec.RollingRestart rolling -> roll(rolling);
@@ -168,7 +168,7 @@ public final class FaultPlan {
         private void inject(Fault fault, Optional<Distribution> lasting, long latest) {
             int misses = faults.misses();
             Runnable undo = fault.begin(faults, random);
-            coverage.began(number, due, world.now(), faults.misses() == misses);
+            coverage.began(number, world.now(), faults.misses() == misses);
             report(fault, endAfter(fault instanceof Fault.Pause, lasting, latest, undo));
             if (lasting.isEmpty() && latest == Long.MAX_VALUE && faults.misses() == misses && goesOn(fault)) {
                 endless = fault;
@@ -184,7 +184,7 @@ public final class FaultPlan {
 
         private void roll(FaultSpec.RollingRestart rolling) {
             if (left == null) {
-                left = new Selection(group).of(rolling.nodes(), random);
+                left = new Selection(group).of(rolling.nodes(), List.of(), random);
             }
             if (!left.isEmpty()) {
                 coverage.rolled(number, world.now(), left.size() - 1);

@@ -196,7 +196,6 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> {
         }
 
         private void begin() {
-            long planned = due;
             List<Integer> hit = select(fault, random);
             String what = text(fault, names(hit));
             Occurrence occurrence = new Occurrence(fault, what, world.now());
@@ -219,7 +218,7 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> {
                 }
             });
             occurrence.undo = RecurringFaults.this.begin(fault, hit, what);
-            start.began(planned, world.now(), true);
+            start.began(world.now(), true);
         }
     }
 

@@ -31,7 +31,7 @@ class FaultCoverageTest {
     @MethodSource("faults")
     void aFaultCountsOnlyIfItBeginsDuringTheLoad(FaultSpec fault) {
         FaultCoverage late = new FaultCoverage(List.of(fault), END);
-        late.began(0, 0, END, true);
+        late.began(0, END, true);
         assertThat(late.missing())
                 .map(Miss::text)
                 .singleElement()
@@ -39,7 +39,7 @@ class FaultCoverageTest {
                 .endsWith("was delayed until after the load");
 
         FaultCoverage inTime = new FaultCoverage(List.of(fault), END);
-        inTime.began(0, 0, END - 1, true);
+        inTime.began(0, END - 1, true);
         assertThat(inTime.missing()).isEmpty();
     }
 
@@ -54,14 +54,5 @@ class FaultCoverageTest {
                 .singleElement()
                 .asString()
                 .contains("had not come to 1 node");
-    }
-
-    @Test
-    void aRepetitionAtTheVeryEndMayComeTooLate() {
-        FaultCoverage coverage = new FaultCoverage(List.of(ROLLING), END);
-        coverage.began(0, SECOND, SECOND, true);
-        coverage.began(0, END - SECOND / 10, END, true);
-
-        assertThat(coverage.missing()).isEmpty();
     }
 }
