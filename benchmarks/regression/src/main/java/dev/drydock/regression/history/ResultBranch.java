@@ -5,33 +5,47 @@ import dev.drydock.stats.Steps;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.Set;
 
 /** The results of one benchmark that share their curves. */
 final class ResultBranch {
     private final List<Entry> entries = new ArrayList<>();
 
-    /** The position at which each pair of builds was first timed. */
-    private final Map<List<String>, Integer> firstTimed = new HashMap<>();
+    /** The conditions under which each build was first measured. */
+    private final Map<Measured, Conditions> firstMeasured = new HashMap<>();
 
-    private final Set<Baseline> baselines = new HashSet<>();
+    /** Results of another branch, which stand in until this one has measured their builds. */
+    private final Set<Entry> borrowed = new HashSet<>();
 
-    /**
-     * @param number of the result in its history
-     * @param timed the older and the newer build; empty without a time
-     */
-    record Entry(int number, Conditions conditions, List<String> timed) {}
+    private final Set<BuildUnder> timedBaselines = new HashSet<>();
+    private final Set<BuildUnder> measured = new HashSet<>();
+    private final Map<Conditions, IntSummaryStatistics> numbersUnder = new HashMap<>();
 
-    private record Baseline(String build, Conditions conditions) {}
+    /** @param number of the result in its history */
+    record Entry(int number, Conditions conditions, String oldBuild, Measured measured) {}
+
+    /** @param timed false if a result has only counts */
+    record Measured(String build, boolean timed) {}
+
+    private record BuildUnder(String build, Conditions conditions) {}
 
     void add(Entry entry) {
-        if (!entry.timed().isEmpty()) {
-            firstTimed.putIfAbsent(entry.timed(), entries.size());
-            baselines.add(new Baseline(entry.timed().getFirst(), entry.conditions()));
+        List<Entry> replaced = borrowed.stream()
+                .filter(each -> each.measured().equals(entry.measured()))
+                .toList();
+        replaced.forEach(borrowed::remove);
+        replaced.forEach(entries::remove);
+        firstMeasured.putIfAbsent(entry.measured(), entry.conditions());
+        measured.add(new BuildUnder(entry.measured().build(), entry.conditions()));
+        if (entry.measured().timed()) {
+            timedBaselines.add(new BuildUnder(entry.oldBuild(), entry.conditions()));
         }
+        numbersUnder
+                .computeIfAbsent(entry.conditions(), any -> new IntSummaryStatistics())
+                .accept(entry.number());
         entries.add(entry);
     }
 
@@ -39,18 +53,34 @@ final class ResultBranch {
         return entries.stream().map(Entry::number).toList();
     }
 
-    /** Returns the position at which the same builds were timed under other conditions. */
-    OptionalInt timedOtherwise(Entry entry) {
-        Integer first = firstTimed.get(entry.timed());
-        return first == null || entries.get(first).conditions().equals(entry.conditions())
-                ? OptionalInt.empty()
-                : OptionalInt.of(first);
+    /** Returns the number of the last result with these conditions; negative without one. */
+    int lastUnder(Conditions conditions) {
+        return numbersUnder.containsKey(conditions)
+                ? numbersUnder.get(conditions).getMax()
+                : -1;
     }
 
-    /** Returns true if the same baseline was timed under the same conditions. */
-    boolean hasTimedAlike(Entry entry) {
-        return !entry.timed().isEmpty()
-                && baselines.contains(new Baseline(entry.timed().getFirst(), entry.conditions()));
+    boolean hasJustChangedTo(Conditions conditions) {
+        return !entries.getFirst().conditions().equals(conditions) && !isEstablished(conditions);
+    }
+
+    /** Returns true if it has enough results with these conditions to show a step. */
+    private boolean isEstablished(Conditions conditions) {
+        return numbersUnder.containsKey(conditions)
+                && numbersUnder.get(conditions).getCount() >= Steps.SHORTEST;
+    }
+
+    /** Returns true if the same build was measured under other conditions. */
+    boolean measuredOtherwise(Entry entry) {
+        return !firstMeasured.getOrDefault(entry.measured(), entry.conditions()).equals(entry.conditions());
+    }
+
+    boolean hasMeasured(String build, Conditions conditions) {
+        return measured.contains(new BuildUnder(build, conditions));
+    }
+
+    boolean hasTimed(String baseline, Conditions conditions) {
+        return timedBaselines.contains(new BuildUnder(baseline, conditions));
     }
 
     Conditions lastOtherThan(Conditions own) {
@@ -64,22 +94,24 @@ final class ResultBranch {
     /**
      * Returns what one side of a fork keeps. Each step that the branch shows must stay on one side: a newcomer with too few results
      * for a step starts afresh, and leaves them to the other side too. Otherwise it keeps the past.
-     *
-     * @param repeated the position from which it measures the builds of others again, and so needs none of their results
      */
-    ResultBranch forked(Conditions own, Conditions rival, OptionalInt repeated) {
+    ResultBranch forked(Conditions own, Conditions rival) {
         List<Conditions> all = entries.stream().map(Entry::conditions).toList();
         boolean startsAfresh =
                 all.stream().takeWhile(each -> !each.equals(rival)).noneMatch(own::equals)
-                        && all.stream().filter(own::equals).count() < Steps.SHORTEST
+                        && !isEstablished(own)
                         && all.size() - (all.lastIndexOf(rival) + 1) < Steps.SHORTEST;
         int afterOwn = all.lastIndexOf(own) + 1;
-        int shared =
-                Math.min(all.size() - afterOwn < Steps.SHORTEST ? all.size() : afterOwn, repeated.orElse(all.size()));
+        int shared = all.size() - afterOwn < Steps.SHORTEST ? all.size() : afterOwn;
         ResultBranch side = new ResultBranch();
         for (int i = 0; i < all.size(); i++) {
-            if (all.get(i).equals(own) || (i < shared && !startsAfresh)) {
-                side.add(entries.get(i));
+            Entry entry = entries.get(i);
+            boolean kept = entry.conditions().equals(own) || (i < shared && !startsAfresh);
+            if (kept && (i >= afterOwn || borrowed.contains(entry))) {
+                side.entries.add(entry);
+                side.borrowed.add(entry);
+            } else if (kept) {
+                side.add(entry);
             }
         }
         return side;

@@ -4,13 +4,13 @@ import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.ComparedBenchmark.Conditions;
 import dev.drydock.regression.history.ResultBranch.Entry;
+import dev.drydock.regression.history.ResultBranch.Measured;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * Sorts the results of one benchmark into branches, each of which has its own curves. Flags and the JDK may change along a branch. It
- * forks when they turn out to be in use side by side: the same builds are timed under other conditions, or earlier conditions come back
+ * forks when they turn out to be in use side by side: the same build is measured under other conditions, or earlier conditions come back
  * against the same baseline.
  */
 final class Variations {
@@ -30,28 +30,35 @@ final class Variations {
 
     /** Takes note of a result, whose builds have these names in the history. */
     void add(int number, String oldBuild, String newBuild, ComparedBenchmark result) {
-        Conditions own = result.conditions();
-        Conditions before = branches.containsKey(own) || branches.size() >= MOST_FORKS ? own : closestTo(own);
-        boolean timed = result.time().isPresent();
-        // Counts are scaled when their conditions change, so they need no fork.
-        Conditions now = timed ? own : before;
-        Entry entry = new Entry(number, now, timed ? List.of(oldBuild, newBuild) : List.of());
+        Conditions now = result.conditions();
+        Entry entry = new Entry(
+                number, now, oldBuild, new Measured(newBuild, result.time().isPresent()));
+        Conditions before = branches.containsKey(now) || branches.size() >= MOST_FORKS ? now : closestTo(entry);
         ResultBranch branch = Objects.requireNonNullElseGet(branches.remove(before), ResultBranch::new);
-        OptionalInt repeated = branch.timedOtherwise(entry);
-        if (repeated.isPresent() || (!before.equals(now) && branch.hasTimedAlike(entry))) {
+        boolean returns = !before.equals(now) && branch.hasTimed(oldBuild, now) && branch.hasTimed(oldBuild, before);
+        if (branch.measuredOtherwise(entry) || returns) {
             Conditions other = before.equals(now) ? branch.lastOtherThan(now) : before;
-            branches.putIfAbsent(other, branch.forked(other, now, OptionalInt.empty()));
-            branch = branch.forked(now, other, repeated);
+            branches.putIfAbsent(other, branch.forked(other, now));
+            branch = branch.forked(now, other);
         }
         branch.add(entry);
         branches.put(now, branch);
     }
 
-    /** Returns the conditions of the branch that a result with other ones continues. */
-    private Conditions closestTo(Conditions now) {
+    /**
+     * Returns the conditions of the branch that a result with other ones continues. When all jobs of a matrix change, those that have
+     * changed already look similar, but have measured this build, or are new in their conditions.
+     */
+    private Conditions closestTo(Entry entry) {
+        Conditions now = entry.conditions();
         // The map has the branch of the latest result last.
         return branches.keySet().stream()
-                .sorted(Comparator.comparing((Conditions other) -> other.flags().equals(now.flags()))
+                .sorted(Comparator.comparingInt(
+                                (Conditions other) -> branches.get(other).lastUnder(now))
+                        .thenComparing(other -> !branches.get(other)
+                                .hasMeasured(entry.measured().build(), other))
+                        .thenComparing(other -> !branches.get(other).hasJustChangedTo(other))
+                        .thenComparing(other -> other.flags().equals(now.flags()))
                         .thenComparingLong(other -> commonWords(other.flags(), now.flags()))
                         .thenComparing(other -> other.jdk() == now.jdk()))
                 .reduce(now, (worse, better) -> better);

@@ -638,4 +638,14 @@ class GeneratedHistoryTest {
         return ResultHistory.read(Files.write(folder.resolve("results.jsonl"), lines), margin, any -> true)
                 .curves();
     }
+
+    @Test
+    void jobsThatSaveOnlyCountsHaveTheirOwnCurves() throws IOException {
+        for (int build = 1; build <= 20; build++) {
+            addBytes(0, build, 120, build < 6 ? 120 : 216, 21);
+            addBytes(0, build, 120, 120, 25);
+        }
+
+        assertThat(curves()).map(curve -> curve.steps().size()).containsExactly(1, 0);
+    }
 }

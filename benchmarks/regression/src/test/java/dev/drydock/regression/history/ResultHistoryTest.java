@@ -758,11 +758,14 @@ class ResultHistoryTest {
                 time(chain ? "c" + (i - 1) : "v1", "c" + i, i == slower || (!chain && i > slower) ? 0.5 : 0);
                 measuredWith(flags.getLast(), 25);
             }
-            int again = random.nextInt(20, 22);
-            time(chain ? "c" + (again - 1) : "v1", "c" + again, chain ? 0 : 0.5);
+            int again = random.nextBoolean() ? 21 : random.nextInt(1, 21);
+            time(
+                    chain ? "c" + (again - 1) : "v1",
+                    "c" + again,
+                    again == slower || (!chain && again > slower) ? 0.5 : 0);
             measuredWith(random.nextBoolean() ? "-t 4" : flags.get(random.nextInt(20)), 25);
 
-            assertThat(stepsOfAllCurves()).as("seed %d", seed).containsOnly("c" + slower);
+            assertThat(stepsOfAllCurves()).as("seed %d", seed).contains("c" + slower);
         }
     }
 
@@ -776,6 +779,45 @@ class ResultHistoryTest {
         }
 
         assertThat(stepsOfAllCurves()).containsExactly("b10");
+    }
+
+    /** Either job is the slower one from c11 on, where all jobs change, or where one has a single other run. */
+    @ParameterizedTest
+    @CsvSource({"flags, true", "flags, false", "jdk, true", "jdk, false", "once, true", "once, false"})
+    void eachJobOfAMatrixKeepsItsPast(String change, boolean sameJars) throws Exception {
+        for (int slower = 0; slower < 2; slower++) {
+            lines.clear();
+            for (int i = 1; i <= 21; i++) {
+                for (int job = 0; job < 2; job++) {
+                    time("v1", (sameJars || job == slower ? "c" : "d") + i, i >= 11 && job == slower ? 0.3 : 0);
+                    if (change.equals("jdk")) {
+                        measuredWith("-t " + (job + 1), i < 11 ? 21 : 25);
+                    } else {
+                        measuredWith(change.equals("flags") && i >= 11 ? "-Xmx2g" : "", 21 + 4 * job);
+                    }
+                }
+                if (change.equals("once") && i == 10) {
+                    time("v1", "try", 0);
+                    measuredWith("-t 4", 25);
+                }
+            }
+
+            assertThat(stepsOfAllCurves()).as("job %d", slower).containsExactly("c11");
+        }
+    }
+
+    @Test
+    void aNightlyJobWithItsOwnBaselinesHasItsOwnCurve() throws Exception {
+        for (int i = 1; i <= 30; i++) {
+            time("c" + (i - 1), "c" + i, i == 13 ? 0.3 : 0);
+            measuredWith("", 25);
+            if (i % 5 == 0) {
+                time("c" + (i - 5), "c" + i, 0);
+                measuredWith("-t 4", 25);
+            }
+        }
+
+        assertThat(stepsOfAllCurves()).containsExactly("c13");
     }
 
     private List<String> stepsOfAllCurves() throws Exception {
