@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
@@ -270,7 +271,10 @@ final class BenchCounts {
         }
         for (String word : flags.patterns()) {
             if (ScenarioBenchmarks.isScenario(word)) {
-                scenarios.add(ScenarioBenchmarks.of(selection.spelling(word), scenario));
+                Map<String, String> keys = selection.spelling(word, scenario.changedKeys());
+                scenarios.add(ScenarioBenchmarks.of(
+                        selection.spelling(word),
+                        keys.equals(scenario.changedKeys()) ? scenario : scenario.with(keys)));
             }
         }
         return scenarios;

@@ -7,6 +7,7 @@ import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.counts.AcceptedCounts;
 import dev.drydock.regression.counts.CountFinding;
 import dev.drydock.regression.counts.Counted;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -114,6 +115,23 @@ record BenchSelection(AcceptedCounts accepted, boolean accept, BenchFlags flags)
                         .filter(name -> FileTree.isSame(Path.of(name), Path.of(scenario)))
                         .findFirst()
                         .orElse(scenario);
+    }
+
+    /** Returns the keys that a command changes in a scenario, with the file's name for their model. */
+    Map<String, String> spelling(String scenario, Map<String, String> keys) {
+        Map<String, String> spelled = new LinkedHashMap<>(keys);
+        spelled.computeIfPresent("model", (key, typed) -> {
+            // The path of --set starts at the scenario.
+            File model = new File(typed).exists() ? new File(typed) : new File(new File(scenario).getParent(), typed);
+            return accepted.all().stream()
+                    .filter(Counted::isScenario)
+                    .flatMap(each -> Stream.ofNullable(each.benchmark().params().get(key)))
+                    .filter(name -> model.isFile() && new File(name).isFile())
+                    .filter(name -> FileTree.isSame(Path.of(name), model.toPath()))
+                    .findFirst()
+                    .orElse(typed);
+        });
+        return spelled;
     }
 
     List<Counted> methods() {

@@ -9,6 +9,9 @@ import dev.drydock.regression.Build;
 import dev.drydock.regression.ProcessTurn;
 import dev.drydock.regression.Round;
 import dev.drydock.regression.RoundWatch.Step;
+import dev.drydock.regression.counts.AcceptedCounts;
+import dev.drydock.regression.counts.Counted;
+import dev.drydock.regression.counts.Counts;
 import dev.drydock.regression.scenario.MeasuredScenario;
 import dev.drydock.regression.scenario.ScenarioRace;
 import dev.drydock.scenario.text.Mistakes;
@@ -20,8 +23,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -132,5 +137,20 @@ class ScenarioBenchmarksTest {
     void patternsAreNoScenarios() {
         assertThat(ScenarioBenchmarks.isScenario("my.yaml")).isTrue();
         assertThat(ScenarioBenchmarks.isScenario("PickBenchmark.pick")).isFalse();
+    }
+
+    @Test
+    void aModelInAFileOfCountsIsFoundUnderAnyName() throws Exception {
+        String file =
+                Files.writeString(folder.resolve("demanding.yaml"), DEMANDING).toString();
+        String model = Files.createFile(folder.resolve("model.yaml")).toString();
+        Counted line = new Counted(
+                MeasuredScenario.benchmark(file, new TreeMap<>(Map.of("model", model))),
+                new Counts(new TreeMap<>(), new TreeSet<>()));
+        BenchSelection selection = new BenchSelection(new AcceptedCounts(25, List.of(line)), false, null);
+
+        assertThat(List.of("model.yaml", folder + "/./model.yaml", "other.yaml"))
+                .map(typed -> selection.spelling(file, Map.of("model", typed)).get("model"))
+                .containsExactly(model, model, "other.yaml");
     }
 }
