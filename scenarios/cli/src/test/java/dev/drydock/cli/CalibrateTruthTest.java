@@ -733,7 +733,7 @@ class CalibrateTruthTest {
                         api.replace("speed: 1", "faults: [{ at: 1s, crash: s1 }]")))
                 .allSatisfy(other -> assertThat(
                                 compare(live, file("other", other), truth).err())
-                        .containsIgnoringWhitespaces("its group, load, faults or operator differ"));
+                        .containsIgnoringWhitespaces("its group, servers, load, faults or operator differ"));
     }
 
     @Test

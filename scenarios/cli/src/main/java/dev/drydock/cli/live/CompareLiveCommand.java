@@ -158,7 +158,7 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
                 || other.warmupNanos() != measured.warmupNanos()) {
             warnOfOtherScenario(named, "its title, first service, duration or warm-up differs");
         } else if (!runs.haveSameLoadAndFaults()) {
-            warnOfOtherScenario(named, "its group, load, faults or operator differ");
+            warnOfOtherScenario(named, "its group, servers, load, faults or operator differ");
         }
     }
 

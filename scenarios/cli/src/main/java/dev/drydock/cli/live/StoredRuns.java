@@ -105,7 +105,8 @@ final class StoredRuns {
 
     /** With a model's work, the same requests are another {@code load}, which is rounded. */
     private static boolean haveSameLoadAndFaults(ServiceSpec one, ServiceSpec other) {
-        return one.servers().faults().equals(other.servers().faults())
+        return one.servers().servers().size() == other.servers().servers().size()
+                && one.servers().faults().equals(other.servers().faults())
                 && one.traffic()
                         .map(TrafficSpec::arrivals)
                         .equals(other.traffic().map(TrafficSpec::arrivals))
