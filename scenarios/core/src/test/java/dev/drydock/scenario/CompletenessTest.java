@@ -82,6 +82,7 @@ class CompletenessTest {
             value = {
                 "constant: 10/s | faults: [{ at: 20s, crash: n1 }] | crash is planned for 20 s, but the trial ends at 10 s",
                 "constant: 10/s | faults: [{ at: 0s, crash: leader }, { at: 0s, crash: leader }] | crash at 0 s found no node to hit",
+                "constant: 10/s | faults: [{ at: 0s, crash: leader }, { rollingRestart: leader, from: 0s, every: 4s, for: 1s }] | rolling restart at 0 s found no node",
                 "constant: 10/s | faults: [{ at: 0s, crash: leader }, { at: 0s, partition: [leader, follower] }] | partition at 0 s found no node",
                 "constant: 10/s | faults: [{ at: 0s, crash: leader }, { at: 0s, oneWay: { from: leader, to: others } }] | one-way partition at 0 s found no node",
                 "constant: 10/s | faults: [{ at: 0s, crash: leader }, { at: 0s, topology: isolated-leader }] | partial partition at 0 s found no node",

@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A controller falls behind at 5 s of 20. Each fault of the scenario must begin once in time, or be missing. */
@@ -130,5 +131,20 @@ class LateFaultsTest {
 
     private static RunPlan plan(String... lines) {
         return LiveTrialPlanTest.planned(LiveTrialPlans.spec(lines));
+    }
+
+    /** The run catches up before the end, or does not. */
+    @ParameterizedTest
+    @CsvSource({"1, 0", "4, 1", "15, 1"})
+    void faultsThatFallFarBehindAreMissing(int seconds, int misses) throws Exception {
+        long behind = seconds * SECOND;
+        assertThat(List.of(
+                        missingOfNodes("{ from: 1s, every: 1s, for: 100ms, isolate: n1 }", behind),
+                        missingOfNodes("{ from: 1s, every: 1s, for: 100ms, until: 7s, isolate: n1 }", behind),
+                        missingOfNodes("{ at: 1s, for: 4500ms, isolate: n1 }", behind),
+                        missingOfServers("{ at: 1s, every: 1s, for: 100ms, pause: s1 }", behind),
+                        missingOfServers("{ at: 1s, for: 4500ms, pause: s1 }", behind)))
+                .allSatisfy(missing ->
+                        assertThat(missing).hasSize(misses).allMatch(each -> each.contains("behind their plan")));
     }
 }

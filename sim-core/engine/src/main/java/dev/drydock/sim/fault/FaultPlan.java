@@ -53,7 +53,7 @@ public final class FaultPlan {
         this.world = world;
         this.group = group;
         this.faults = new ActiveFaults(group, observer);
-        this.healing = new Healing(world, faults::asOneChange);
+        this.healing = new Healing(world, duration, faults::asOneChange);
         if (watcher != null) {
             faults.takeSelected();
         }
@@ -67,9 +67,9 @@ public final class FaultPlan {
         healing.now();
     }
 
-    /** Returns the planned faults that never hit anything, a few words each. */
+    /** Returns the planned faults that never hit anything, or not in time. */
     public List<Miss> missing() {
-        return coverage.missing();
+        return healing == null ? coverage.missing() : healing.withDelay(coverage.missing());
     }
 
     /** Returns the number of faults that are still to be undone. */
@@ -170,7 +170,9 @@ public final class FaultPlan {
             Runnable undo = fault.begin(faults, random);
             coverage.began(number, world.now(), faults.misses() == misses);
             report(fault, endAfter(fault instanceof Fault.Pause, lasting, latest, undo));
-            if (lasting.isEmpty() && latest == Long.MAX_VALUE && faults.misses() == misses && goesOn(fault)) {
+            // A partition without one of its groups still separates the others.
+            boolean acts = faults.misses() == misses || fault instanceof Fault.Partition;
+            if (lasting.isEmpty() && latest == Long.MAX_VALUE && acts && goesOn(fault)) {
                 endless = fault;
             }
         }
@@ -184,7 +186,11 @@ public final class FaultPlan {
 
         private void roll(FaultSpec.RollingRestart rolling) {
             if (left == null) {
-                left = new Selection(group).of(rolling.nodes(), List.of(), random);
+                left = new Selection(group).of(rolling.nodes(), random);
+                if (left.isEmpty()) {
+                    faults.missed();
+                    coverage.began(number, world.now(), false);
+                }
             }
             if (!left.isEmpty()) {
                 coverage.rolled(number, world.now(), left.size() - 1);

@@ -2,22 +2,30 @@ package dev.drydock.sim.fault;
 
 import dev.drydock.engine.Timer;
 import dev.drydock.engine.World;
+import dev.drydock.protocol.text.TimeText;
+import dev.drydock.record.course.Miss;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Begins faults, and undoes them when they are due to end, or all at once. The steps of one instant follow their {@link Phase}s,
  * however the faults are listed. A live fault may start late, and still lasts its whole time, unless a later step is due first.
  */
 public final class Healing {
+    /** A live step normally comes a tenth of a second late, and a few of them in a row take Docker a second. */
+    private static final long MOST_LATE_NANOS = 2_000_000_000L;
+
     private final World world;
+    private final long end;
     private final Consumer<Runnable> asOneChange;
     private final NavigableMap<Place, Step> steps = new TreeMap<>(Place.ORDER);
     private long plans;
     private int open;
+    private long mostLate;
 
     /** The order within an instant. */
     enum Phase {
@@ -44,10 +52,12 @@ public final class Healing {
     /**
      * Starts with nothing to undo.
      *
+     * @param end of the load; later steps may be late
      * @param asOneChange runs an action that begins and ends faults, and applies only their net effect
      */
-    public Healing(World world, Consumer<Runnable> asOneChange) {
+    public Healing(World world, long end, Consumer<Runnable> asOneChange) {
         this.world = world;
+        this.end = end;
         this.asOneChange = asOneChange;
     }
 
@@ -75,6 +85,9 @@ public final class Healing {
             timer.cancel();
             steps.remove(place);
             open -= place.phase().ends() ? 1 : 0;
+            if (place.time() < end) {
+                mostLate = Math.max(mostLate, world.now() - place.time());
+            }
             action.run();
         }
     }
@@ -105,6 +118,16 @@ public final class Healing {
      */
     void after(long delayNanos, long due, boolean thaws, Runnable undo) {
         new Step(due, thaws ? Phase.THAW : Phase.END, undo).timer.arm(delayNanos);
+    }
+
+    /** Returns these misses, and one more if a live run fell so far behind that faults were moved, cut short or left out. */
+    List<Miss> withDelay(List<Miss> misses) {
+        if (mostLate <= MOST_LATE_NANOS || misses.stream().anyMatch(each -> each.kind() == Miss.Kind.APPARATUS)) {
+            return misses;
+        }
+        Miss delay = Miss.ofApparatus("faults fell " + TimeText.seconds(mostLate / 100_000_000 * 100_000_000)
+                + " behind their plan; use fewer faults or a less busy machine");
+        return Stream.concat(misses.stream(), Stream.of(delay)).toList();
     }
 
     /** Returns the number of faults that are still to be undone. */

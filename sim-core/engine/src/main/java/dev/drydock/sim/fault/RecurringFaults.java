@@ -158,7 +158,7 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> {
         world = in;
         means = by;
         observer = listener;
-        healing = new Healing(world, this::asOneChange);
+        healing = new Healing(world, end, this::asOneChange);
         for (int i = 0; i < faults.size(); i++) {
             F fault = faults.get(i);
             RandomStream random = streams.get(i);
@@ -228,11 +228,12 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> {
                 : hit.stream().map(this::name).collect(Collectors.joining(" "));
     }
 
-    /** Returns the faults that were planned for after the end, or delayed until then in a live run. */
+    /** Returns the faults that were planned for after the end, or that a live run came to too late. */
     public final List<Miss> tooLate() {
-        return all.stream()
+        List<Miss> misses = all.stream()
                 .flatMap(series -> series.start.missing(planned(series.fault), series.atNanos).stream())
                 .toList();
+        return healing == null ? misses : healing.withDelay(misses);
     }
 
     /** Returns the number of faults that have begun and not ended. */
