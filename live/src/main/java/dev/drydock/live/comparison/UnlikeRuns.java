@@ -3,9 +3,9 @@ package dev.drydock.live.comparison;
 import dev.drydock.live.outcome.TrialData;
 import dev.drydock.record.Checks;
 import dev.drydock.record.Measures;
-import dev.drydock.record.TimelineEvent.Mark;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
+import dev.drydock.sim.fault.ActiveFaults;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -63,7 +63,7 @@ public final class UnlikeRuns {
     private static long faultsWithoutVictims(VariantRecord variant) {
         return variant.trials().stream()
                 .mapToLong(trial -> trial.timeline().stream()
-                        .filter(event -> event.mark() == Mark.NO_VICTIM)
+                        .filter(event -> event.text().equals(ActiveFaults.NO_VICTIM))
                         .count())
                 .max()
                 .orElse(0);

@@ -230,7 +230,7 @@ final class Execution {
 
             @Override
             public void remarked(String text) {
-                logbook.log(What.REMARK, "-", text);
+                logbook.remarked(text);
             }
         };
     }

@@ -3,7 +3,6 @@ package dev.drydock.live.conduct;
 import dev.drydock.live.outcome.ControllerAction;
 import dev.drydock.live.outcome.ControllerAction.What;
 import dev.drydock.record.Disruption;
-import dev.drydock.record.TimelineEvent.Mark;
 import dev.drydock.record.TraceEvent;
 import dev.drydock.record.course.Miss;
 import dev.drydock.sim.fault.FaultObserver;
@@ -53,8 +52,8 @@ final class RunLog implements FaultObserver {
     }
 
     @Override
-    public void foundNoVictim() {
-        log(What.NO_VICTIM, "-", Mark.NO_VICTIM.text());
+    public void remarked(String text) {
+        log(What.REMARK, "-", text);
     }
 
     @Override

@@ -51,8 +51,6 @@ public record ControllerAction(
         REFUSED,
         /** The operator stopped waiting for an answer. */
         GIVEN_UP,
-        /** The selector of a fault matched nothing. */
-        NO_VICTIM,
         /** A note for the timeline. */
         REMARK
     }

@@ -68,7 +68,7 @@ public final class LiveTrace {
             case DONE -> plain(time, NOBODY, What.REMARK, "done: " + text);
             case REFUSED -> plain(time, NOBODY, What.REMARK, "refused: " + text);
             case GIVEN_UP -> plain(time, NOBODY, What.REMARK, "given up: " + text);
-            case REMARK, NO_VICTIM -> plain(time, name, What.REMARK, text);
+            case REMARK -> plain(time, name, What.REMARK, text);
         };
     }
 

@@ -10,7 +10,6 @@ import dev.drydock.record.FaultBand;
 import dev.drydock.record.Measures;
 import dev.drydock.record.Outcome;
 import dev.drydock.record.TimelineEvent.Kind;
-import dev.drydock.record.TimelineEvent.Mark;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.course.ClientProgress;
 import dev.drydock.record.course.Disturbances;
@@ -325,7 +324,6 @@ final class Replay {
                         .ifPresent(fault -> ends(now, fault));
             case HANDOVER -> condition.operates(now, true);
             case ASKED, DONE, REFUSED, GIVEN_UP -> operated(now, action);
-            case NO_VICTIM -> course.add(Mark.NO_VICTIM.at(now, subject));
             case REMARK -> course.add(now, Kind.REMARK, names.shown(subject), 0, text);
         }
     }

@@ -46,8 +46,7 @@ public final class SteadyPeriod {
     public static Optional<Period> of(int variant, TrialData data, List<Usage> generators, MachineUse use, int cores) {
         long start = data.window().warmupNanos();
         long end = data.actions().stream()
-                .filter(action -> action.what() != ControllerAction.What.REMARK
-                        && action.what() != ControllerAction.What.NO_VICTIM)
+                .filter(action -> action.what() != ControllerAction.What.REMARK)
                 .mapToLong(action -> action.nanos() - data.beganNanos())
                 .filter(time -> time >= 0)
                 .reduce(data.window().endNanos(), Math::min);

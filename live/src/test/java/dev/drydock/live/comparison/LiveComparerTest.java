@@ -28,6 +28,7 @@ import dev.drydock.record.course.LowerBounds;
 import dev.drydock.record.course.Miss;
 import dev.drydock.record.files.LiveFiles;
 import dev.drydock.record.files.RunFolder;
+import dev.drydock.sim.fault.ActiveFaults;
 import dev.drydock.stats.Summaries;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -108,7 +109,8 @@ class LiveComparerTest {
 
     private static Runs.Made hitting(Runs.Made made, int misses) {
         VariantRecord only = made.run().variants().getFirst();
-        List<TimelineEvent> remarks = Collections.nCopies(misses, TimelineEvent.Mark.NO_VICTIM.at(0, "-"));
+        List<TimelineEvent> remarks = Collections.nCopies(
+                misses, new TimelineEvent(0, TimelineEvent.Kind.REMARK, "-", 0, ActiveFaults.NO_VICTIM));
         VariantRecord remarked = VariantRecordBuilder.builder(only)
                 .trials(only.trials().stream()
                         .map(trial -> TrialRecordBuilder.builder(trial)

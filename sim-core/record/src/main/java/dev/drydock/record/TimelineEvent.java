@@ -29,9 +29,7 @@ public record TimelineEvent(long timeNanos, Kind kind, String node, long term, S
         /** A period begins in which a list lacks a server that answers. */
         UNLISTED("answers, but is not listed"),
         /** Either period ends. */
-        RIGHT_AGAIN("the lists are no longer wrong about it"),
-        /** The selector of a fault matched nothing. */
-        NO_VICTIM("a fault found no node to hit");
+        RIGHT_AGAIN("the lists are no longer wrong about it");
 
         private final String text;
 

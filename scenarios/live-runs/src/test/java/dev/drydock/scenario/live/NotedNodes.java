@@ -120,7 +120,7 @@ class NotedNodes implements NodeMeans, FaultObserver {
     }
 
     @Override
-    public void foundNoVictim() {}
+    public void remarked(String text) {}
 
     @Override
     public void traced(TraceEvent.What what, String text) {}

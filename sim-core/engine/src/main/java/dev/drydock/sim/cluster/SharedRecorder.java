@@ -104,9 +104,9 @@ final class SharedRecorder implements OperationObserver, FaultObserver {
     }
 
     @Override
-    public void foundNoVictim() {
-        course.add(TimelineEvent.Mark.NO_VICTIM.at(simulation.now(), "-"));
-        traced(What.REMARK, TimelineEvent.Mark.NO_VICTIM.text());
+    public void remarked(String text) {
+        course.add(simulation.now(), TimelineEvent.Kind.REMARK, "-", 0, text);
+        traced(What.REMARK, text);
     }
 
     /** Notes that answers after the load may be due to the quiet ending alone. */

@@ -20,6 +20,9 @@ import java.util.function.ToDoubleFunction;
 
 /** The faults in effect in a group. Combines those that overlap, and reports the start and the end of each. */
 public final class ActiveFaults {
+    /** The remark in a timeline about a fault that found no node. It has no mark, so stored runs need this text to stay. */
+    public static final String NO_VICTIM = "a fault found no node to hit";
+
     /** Undoes a fault that had no effect or is permanent. */
     static final Runnable NOTHING = () -> {};
 
@@ -106,7 +109,7 @@ public final class ActiveFaults {
     /** Reports a fault that found no node to hit. */
     void missed() {
         misses++;
-        observer.foundNoVictim();
+        observer.remarked(NO_VICTIM);
     }
 
     /** Traces a fault that the nodes themselves report to the timeline. */

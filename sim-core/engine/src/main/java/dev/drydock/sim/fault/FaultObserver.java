@@ -15,8 +15,8 @@ public interface FaultObserver {
      */
     Runnable began(String what, Disruption disruption, boolean cuts);
 
-    /** The selector of a fault matched nothing. */
-    void foundNoVictim();
+    /** Receives another event for the timeline. */
+    void remarked(String text);
 
     /** Receives an event for the trace only. */
     void traced(TraceEvent.What what, String text);

@@ -142,7 +142,7 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> {
         }
 
         @Override
-        public void foundNoVictim() {}
+        public void remarked(String text) {}
 
         @Override
         public void traced(TraceEvent.What what, String text) {}

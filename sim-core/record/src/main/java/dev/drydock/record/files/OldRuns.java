@@ -63,7 +63,6 @@ final class OldRuns {
                 case "is dead, but listed" -> set(event, "mark", Mark.STALE);
                 case "answers, but is not listed" -> set(event, "mark", Mark.UNLISTED);
                 case "the lists are no longer wrong about it" -> set(event, "mark", Mark.RIGHT_AGAIN);
-                case "a fault found no node to hit" -> set(event, "mark", Mark.NO_VICTIM);
                 default -> {}
             }
         }
