@@ -3,7 +3,9 @@ package dev.drydock.live.conduct;
 import dev.drydock.live.conduct.Control.ControlException;
 import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.process.ControlPort;
+import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.course.Miss;
+import dev.drydock.sim.fault.Healing;
 import dev.drydock.sim.fault.NodeMeans;
 import java.util.ArrayDeque;
 import java.util.Map;
@@ -91,7 +93,16 @@ final class ProcessCommands {
     /** Sends a command that acts once: now, or before the process next acts. */
     void once(String name, String path, Object body) {
         withSettings(name, own -> own.due.add(Map.entry(path, body)));
-        catchUp(name);
+        promptly(name, () -> catchUp(name));
+    }
+
+    /** Sends a fault to a process, which must not stall. */
+    private void promptly(String name, Runnable sending) {
+        long began = System.nanoTime();
+        sending.run();
+        if (System.nanoTime() - began > Healing.MOST_LATE_NANOS) {
+            missed(name + " took over " + TimeText.seconds(Healing.MOST_LATE_NANOS) + " to accept a fault");
+        }
     }
 
     /** Tells a process when the run begins, now and after each restart. */
@@ -117,7 +128,7 @@ final class ProcessCommands {
     void setAnew(String name, String path, Supplier<?> body) {
         withSettings(name, own -> {
             own.byPath.put(path, body);
-            inject(name, path, body.get());
+            promptly(name, () -> inject(name, path, body.get()));
         });
     }
 

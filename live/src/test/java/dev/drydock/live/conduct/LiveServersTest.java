@@ -15,13 +15,16 @@ import dev.drydock.live.service.HangGuard;
 import dev.drydock.live.service.TestServers;
 import dev.drydock.record.Disruption;
 import dev.drydock.record.course.Miss;
+import dev.drydock.sim.fault.Healing;
 import dev.drydock.sim.fault.RecurringFaults;
 import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.random.RandomStream;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -401,5 +404,20 @@ class LiveServersTest {
         setTroubles();
         assertThat(ports.processes.lives("api-s1")).isEqualTo(1);
         assertThat(ports.processes.isRunning("api-s1")).isTrue();
+    }
+
+    @Test
+    void aFaultThatAProcessAcceptsLateIsMissing() {
+        ports.register("api-s2", "/control/stall", body -> {
+            long until = System.nanoTime() + Healing.MOST_LATE_NANOS;
+            while (System.nanoTime() <= until) {
+                LockSupport.parkNanos(until - System.nanoTime());
+            }
+            return null;
+        });
+
+        ports.processes.commands().set("api-s2", "/control/stall", Map.of());
+
+        assertThat(ports.logbook.missing()).map(Miss::text).containsExactly("api-s2 took over 2 s to accept a fault");
     }
 }

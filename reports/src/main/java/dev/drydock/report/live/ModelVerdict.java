@@ -41,10 +41,10 @@ record ModelVerdict(Verdict.Status status, String text, Optional<String> command
                 .map(each -> (each.settings().isEmpty() ? "" : each.settings() + ": ")
                         + each.againstItself().sentence())
                 .findFirst();
-        if (Circumstance.BUSY.of(live).isPresent()) {
-            return undecided("This run does not judge the simulation, because the machine was too busy.");
-        } else if (flaw.isPresent()) {
+        if (flaw.isPresent()) {
             return undecided("This run does not judge the simulation. " + flaw.get());
+        } else if (Circumstance.BUSY.of(live).isPresent()) {
+            return undecided("This run does not judge the simulation, because the machine was too busy.");
         } else if (comparison.variants().stream()
                 .anyMatch(variant -> variant.againstItself().status() == Verdict.Status.BROKEN)) {
             return undecided("This run does not judge the simulation, because its own trials disagree."

@@ -147,4 +147,14 @@ class LateFaultsTest {
                 .allSatisfy(missing ->
                         assertThat(missing).hasSize(misses).allMatch(each -> each.contains("behind their plan")));
     }
+
+    @Test
+    void aFaultOfServersAtTheStartCanBeLateToo() {
+        var ofApi = serverFaults("{ errors: s1 }");
+        Simulation clock = new Simulation(1);
+        clock.timer(() -> ofApi.start(clock, changed -> {})).arm(4 * SECOND);
+        clock.runUntil(20 * SECOND);
+
+        assertThat(ofApi.tooLate()).map(Miss::text).singleElement().asString().startsWith("faults fell 4 s behind");
+    }
 }

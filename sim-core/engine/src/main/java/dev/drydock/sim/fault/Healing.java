@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 public final class Healing {
     /** A live step normally comes a tenth of a second late, and a few of them in a row take Docker a second. */
-    private static final long MOST_LATE_NANOS = 2_000_000_000L;
+    public static final long MOST_LATE_NANOS = 2_000_000_000L;
 
     private final World world;
     private final long end;
@@ -85,11 +85,16 @@ public final class Healing {
             timer.cancel();
             steps.remove(place);
             open -= place.phase().ends() ? 1 : 0;
-            if (place.time() < end) {
-                mostLate = Math.max(mostLate, world.now() - place.time());
-            }
-            action.run();
+            takeNow(place.time(), action);
         }
+    }
+
+    /** Takes a step that is due at a time, which has come. Its own duration is no delay, because it may include a restart. */
+    void takeNow(long due, Runnable action) {
+        if (due < end) {
+            mostLate = Math.max(mostLate, world.now() - due);
+        }
+        action.run();
     }
 
     /** Where steps take time, they are always late, and the states between the steps of one instant would last a while. */

@@ -166,7 +166,7 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> {
             Series series = new Series(fault, random, at);
             all.add(series);
             if (at == 0) {
-                series.begin();
+                healing.takeNow(0, series::begin);
             } else if (at < end) {
                 series.arm();
             }
