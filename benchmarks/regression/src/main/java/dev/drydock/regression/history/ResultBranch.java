@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** The results of one benchmark that share their curves. */
@@ -17,7 +18,7 @@ final class ResultBranch {
     /** The conditions under which each build was first measured. */
     private final Map<Measured, Conditions> firstMeasured = new HashMap<>();
 
-    /** Results of another branch, which stand in until this one has measured their builds. */
+    /** Results of another branch, which stand in until this one measures their builds, or goes on without that. */
     private final Set<Entry> borrowed = new HashSet<>();
 
     private final Set<BuildUnder> timedBaselines = new HashSet<>();
@@ -37,7 +38,14 @@ final class ResultBranch {
                 .filter(each -> each.measured().equals(entry.measured()))
                 .toList();
         replaced.forEach(borrowed::remove);
-        replaced.forEach(entries::remove);
+        // The baseline of another result must stay before it.
+        if (borrowed.stream()
+                .noneMatch(each -> each.oldBuild().equals(entry.measured().build()))) {
+            replaced.forEach(entries::remove);
+        }
+        if (replaced.isEmpty() && borrowed.stream().anyMatch(each -> isPassedBy(each, entry))) {
+            borrowed.clear();
+        }
         firstMeasured.putIfAbsent(entry.measured(), entry.conditions());
         measured.add(new BuildUnder(entry.measured().build(), entry.conditions()));
         if (entry.measured().timed()) {
@@ -47,6 +55,12 @@ final class ResultBranch {
                 .computeIfAbsent(entry.conditions(), any -> new IntSummaryStatistics())
                 .accept(entry.number());
         entries.add(entry);
+    }
+
+    /** Returns true if a result comes after a borrowed one for good. At their start, jobs may also be catching up. */
+    private boolean isPassedBy(Entry earlier, Entry later) {
+        return earlier.measured().build().equals(later.oldBuild())
+                || !entries.subList(0, Math.min(Steps.SHORTEST, entries.size())).contains(earlier);
     }
 
     List<Integer> numbers() {
@@ -70,9 +84,10 @@ final class ResultBranch {
                 && numbersUnder.get(conditions).getCount() >= Steps.SHORTEST;
     }
 
-    /** Returns true if the same build was measured under other conditions. */
-    boolean measuredOtherwise(Entry entry) {
-        return !firstMeasured.getOrDefault(entry.measured(), entry.conditions()).equals(entry.conditions());
+    /** Returns the other conditions under which the same build was measured. */
+    Optional<Conditions> measuredOtherwise(Entry entry) {
+        return Optional.ofNullable(firstMeasured.get(entry.measured()))
+                .filter(first -> !first.equals(entry.conditions()));
     }
 
     boolean hasMeasured(String build, Conditions conditions) {
@@ -81,14 +96,6 @@ final class ResultBranch {
 
     boolean hasTimed(String baseline, Conditions conditions) {
         return timedBaselines.contains(new BuildUnder(baseline, conditions));
-    }
-
-    Conditions lastOtherThan(Conditions own) {
-        return entries.reversed().stream()
-                .map(Entry::conditions)
-                .filter(each -> !each.equals(own))
-                .findFirst()
-                .orElseThrow();
     }
 
     /**

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -36,9 +37,10 @@ final class Variations {
         Conditions before = branches.containsKey(now) || branches.size() >= MOST_FORKS ? now : closestTo(entry);
         ResultBranch branch = Objects.requireNonNullElseGet(branches.remove(before), ResultBranch::new);
         boolean returns = !before.equals(now) && branch.hasTimed(oldBuild, now) && branch.hasTimed(oldBuild, before);
-        if (branch.measuredOtherwise(entry) || returns) {
-            Conditions other = before.equals(now) ? branch.lastOtherThan(now) : before;
-            branches.putIfAbsent(other, branch.forked(other, now));
+        Optional<Conditions> repeats = branch.measuredOtherwise(entry);
+        Conditions other = before.equals(now) ? repeats.orElse(now) : before;
+        if ((repeats.isPresent() || returns) && !branches.containsKey(other)) {
+            branches.put(other, branch.forked(other, now));
             branch = branch.forked(now, other);
         }
         branch.add(entry);

@@ -820,6 +820,30 @@ class ResultHistoryTest {
         assertThat(stepsOfAllCurves()).containsExactly("c13");
     }
 
+    /** The conditions change and come back, and commits are measured again under any of them. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void noResultThatAgreesWithAStepWithdrawsIt(boolean chain) throws Exception {
+        for (int seed = 0; seed < Integer.getInteger("histories", 60); seed++) {
+            lines.clear();
+            Random random = new Random(seed);
+            int conditions = 0;
+            boolean listed = false;
+            for (int last = 0; last < 20; ) {
+                int i = last > 6 && random.nextInt(5) == 0 ? last - random.nextInt(6) : ++last;
+                conditions = random.nextInt(i == last ? 6 : 2) == 0 ? random.nextInt(3) : conditions;
+                time(chain ? "c" + (i - 1) : "v1", "c" + i, i == 8 || (!chain && i > 8) ? 0.5 : 0);
+                measuredWith(conditions == 2 ? "-Xmx2g" : "", conditions == 1 ? 25 : 21);
+
+                boolean now = !stepsOfAllCurves().isEmpty();
+                assertThat(now || !listed)
+                        .as("seed %d, line %d", seed, lines.size())
+                        .isTrue();
+                listed = now;
+            }
+        }
+    }
+
     private List<String> stepsOfAllCurves() throws Exception {
         return history().curves().stream()
                 .flatMap(curve ->
