@@ -230,6 +230,9 @@ final class BenchCounts {
         List<Benchmark> there = new ArrayList<>();
         try (JmhRace race = start.apply(SHORT);
                 JmhRace longer = withMeans ? start.apply(LONG) : null) {
+            if (!selection.isWholeFile()) {
+                BenchPatterns.unusedParams(flags.values("p"), race.benchmarks()).forEach(text::note);
+            }
             text.labels(
                     Stream.concat(race.benchmarks().stream(), methods.stream().map(Counted::benchmark))
                             .map(Counted::withoutMode)

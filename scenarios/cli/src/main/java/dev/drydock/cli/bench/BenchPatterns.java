@@ -3,6 +3,7 @@ package dev.drydock.cli.bench;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.protocol.text.ListText;
+import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.Build;
 import dev.drydock.scenario.text.Nearest;
 import java.util.ArrayList;
@@ -34,6 +35,19 @@ final class BenchPatterns {
                         .flatMap(pattern -> mismatch(List.of(pattern), names).stream())
                         .map(error -> "warning: " + error)
                         .toList();
+    }
+
+    /** Returns a warning for each value of -p whose parameter none of the benchmarks has. */
+    static List<String> unusedParams(List<String> values, List<Benchmark> benchmarks) {
+        SortedSet<String> known = new TreeSet<>();
+        benchmarks.forEach(benchmark -> known.addAll(benchmark.params().keySet()));
+        return values.stream()
+                .map(value -> value.split("=", 2)[0])
+                .filter(name -> !known.contains(name))
+                .distinct()
+                .map(name -> "warning: -p " + name + " has no effect: no selected benchmark has this parameter"
+                        + Nearest.question(name, known))
+                .toList();
     }
 
     private static SortedSet<String> names(List<Build> builds) {

@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** JMH benchmarks selected by the flags and patterns of the command line. */
 record BenchSuites(BenchFlags flags, Consumer<String> notes) implements BenchSubject {
@@ -34,6 +35,11 @@ record BenchSuites(BenchFlags flags, Consumer<String> notes) implements BenchSub
         BenchmarkJava java = BenchMachine.java(flags, builds, OptionalInt.empty(), notes);
         JmhRace race = JmhRace.start(
                 builds.stream().map(Side::of).toList(), new JmhCommand(java, flags.words()), log, new Random());
+        BenchPatterns.unusedParams(
+                        flags.values("p"),
+                        Stream.concat(race.benchmarks().stream(), race.unmatched().stream())
+                                .toList())
+                .forEach(notes);
         return new Started(race, race::round, java);
     }
 

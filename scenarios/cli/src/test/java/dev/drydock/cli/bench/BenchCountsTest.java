@@ -204,4 +204,15 @@ class BenchCountsTest {
         assertThat(new BenchSelection(AcceptedCounts.read(file), false, flags).removed(List.of()))
                 .isEmpty();
     }
+
+    @Test
+    void aParameterThatNoBenchmarkHasIsNamed() {
+        Benchmark sized = new Benchmark("A.a", "avgt", new TreeMap<>(Map.of("size", "8")));
+
+        assertThat(BenchPatterns.unusedParams(List.of("size=1,2", "sise=3"), List.of(sized)))
+                .singleElement()
+                .asString()
+                .startsWith("warning: -p sise has no effect")
+                .contains("size");
+    }
 }
