@@ -31,7 +31,7 @@ public final class Steps {
     private static final int NEAR = 23;
 
     /** A series is quiet if its step is this many times its usual move from one value to the next. */
-    private static final int QUIET = 6;
+    public static final int QUIET = 6;
 
     /** Pays for a middle and a direction that the values themselves have chosen. */
     private static final int CHOSEN_MIDDLE = 10;
@@ -160,7 +160,7 @@ public final class Steps {
     }
 
     /** Returns the median distance between neighbours. */
-    private static double usualMove(double[] logs, int from, int until) {
+    public static double usualMove(double[] logs, int from, int until) {
         return new Median()
                 .evaluate(IntStream.range(from + 1, until)
                         .mapToDouble(i -> Math.abs(logs[i] - logs[i - 1]))

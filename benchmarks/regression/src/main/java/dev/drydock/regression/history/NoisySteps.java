@@ -22,11 +22,30 @@ final class NoisySteps {
 
     private NoisySteps() {}
 
+    /** Finds steps in times. {@link Excursions} are left out if they hide a slowdown. */
+    static List<Step> ofTimes(double[] values, double margin) {
+        List<Step> steps = lasting(values, margin);
+        int[] kept = Excursions.without(values, margin);
+        if (kept.length == values.length) {
+            return steps;
+        }
+        List<Step> without = lasting(
+                        Arrays.stream(kept).mapToDouble(at -> values[at]).toArray(), margin)
+                .stream()
+                .map(step -> new Step(kept[step.at()], step.before(), step.after()))
+                .toList();
+        return slowdowns(without) > slowdowns(steps) ? without : steps;
+    }
+
+    private static long slowdowns(List<Step> steps) {
+        return steps.stream().filter(step -> step.change() > 0).count();
+    }
+
     /**
-     * Finds steps in times. A jump leaves a gap between the {@link Steps#SHORTEST} values on each side that exceeds the
+     * A jump leaves a gap between the {@link Steps#SHORTEST} values on each side that exceeds the
      * margin, and twice the noise before it. Later values therefore cannot undo it.
      */
-    static List<Step> ofTimes(double[] values, double margin) {
+    private static List<Step> lasting(double[] values, double margin) {
         List<Integer> jumps = new ArrayList<>();
         List<Double> noise = new ArrayList<>();
         for (int at = 1; at < values.length; at++) {

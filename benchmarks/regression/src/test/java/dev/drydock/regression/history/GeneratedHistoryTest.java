@@ -648,4 +648,23 @@ class GeneratedHistoryTest {
 
         assertThat(curves()).map(curve -> curve.steps().size()).containsExactly(1, 0);
     }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aRevertedRegressionHidesNoLaterStep(int seed) {
+        random = new Random(seed);
+        int from = random.nextInt(1, 9);
+        int until = from + random.nextInt(1, Steps.SHORTEST);
+        int step = until + random.nextInt(Steps.SHORTEST, 10);
+        double[] times = IntStream.range(0, step + Steps.SHORTEST)
+                .mapToDouble(at ->
+                        random.nextDouble(0.995, 1.005) * (at >= step ? 1.06 : at >= from && at < until ? 1.5 : 1))
+                .toArray();
+
+        assertThat(NoisySteps.ofTimes(times, MARGIN))
+                .as("%d to %d", from, until)
+                .filteredOn(each -> each.change() > 0)
+                .map(Step::at)
+                .containsExactly(step);
+    }
 }
