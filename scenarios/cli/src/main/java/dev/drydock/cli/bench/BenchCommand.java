@@ -185,6 +185,12 @@ public final class BenchCommand implements Callable<Integer> {
         if (scenario.changesScenario() && !isScenario) {
             note("warning: --model and --set have no effect, because the command names no scenario");
         }
+        if (!isScenario && counts == null && !scenario.plugins().isEmpty()) {
+            note("warning: --plugin has no effect, because the command names no scenario");
+        }
+        patterns.stream()
+                .filter(ScenarioBenchmarks::mayNameMethod)
+                .forEach(word -> note("'" + word + "' is a ready-made scenario; for a method, use '." + word + "'"));
         if (peers) {
             if (counts != null) {
                 note("warning: --counts is not checked with --peers: run it as a separate command");

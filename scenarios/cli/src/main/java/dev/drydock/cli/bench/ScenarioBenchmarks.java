@@ -33,6 +33,11 @@ final class ScenarioBenchmarks {
                                 || name.substring(name.indexOf('/') + 1).equals(word));
     }
 
+    /** Returns true if the name of a ready-made scenario could also be that of a method. */
+    static boolean mayNameMethod(String word) {
+        return word.chars().allMatch(Character::isJavaIdentifierPart) && isScenario(word);
+    }
+
     /** Returns true if a word has the ending of a scenario file. */
     static boolean isFile(String word) {
         return Gzip.plainName(word).matches("(?s).*\\.ya?ml");

@@ -153,4 +153,11 @@ class ScenarioBenchmarksTest {
                 .map(typed -> selection.spelling(file, Map.of("model", typed)).get("model"))
                 .containsExactly(model, model, "other.yaml");
     }
+
+    @Test
+    void onlySomeReadyMadeScenariosHaveNamesLikeMethods() {
+        assertThat(List.of("partition", ".partition", "compare/partition", "leader-partition", "parse", "a.yaml"))
+                .filteredOn(ScenarioBenchmarks::mayNameMethod)
+                .containsExactly("partition");
+    }
 }
