@@ -11,6 +11,9 @@ import org.HdrHistogram.ConcurrentHistogram;
 final class SyncMeter {
     private static final int DIGITS = 3;
 
+    /** How soon a sync in progress notices another speed. */
+    private static final long LOOK_NANOS = 5_000_000;
+
     private final ConcurrentHistogram syncNanos = new ConcurrentHistogram(DIGITS);
     private final ConcurrentHistogram batches = new ConcurrentHistogram(DIGITS);
     private final AtomicLong writes = new AtomicLong();
@@ -19,7 +22,7 @@ final class SyncMeter {
     private final AtomicLong checkpoints = new AtomicLong();
     private volatile double slowness = 1;
 
-    /** Makes every sync take this many times as long from now on. */
+    /** Makes syncs take this many times as long from now on, also the rest of one in progress. */
     void slow(double factor) {
         if (!(factor >= 1 && factor < Double.POSITIVE_INFINITY)) {
             throw new IllegalArgumentException("the slowdown factor of a disk must be at least 1, not " + factor);
@@ -31,11 +34,7 @@ final class SyncMeter {
     void sync(SegmentWriter segment, int records) throws IOException {
         long start = System.nanoTime();
         segment.sync();
-        long end = System.nanoTime();
-        double factor = slowness;
-        if (factor > 1) {
-            end = waitUntil(end + (long) ((end - start) * (factor - 1)));
-        }
+        long end = stretch(start, System.nanoTime());
         syncs.incrementAndGet();
         writes.addAndGet(records);
         syncNanos.recordValue(end - start);
@@ -63,11 +62,17 @@ final class SyncMeter {
                 writes.get(), bytes.get(), syncs.get(), checkpoints.get(), syncNanos.copy(), batches.copy());
     }
 
-    private static long waitUntil(long moment) {
-        long now = System.nanoTime();
-        while (now < moment && !Thread.currentThread().isInterrupted()) {
-            LockSupport.parkNanos(moment - now);
+    /** Waits until a sync would end on the slow disk, whose speed may change meanwhile. Returns that time. */
+    private long stretch(long start, long end) {
+        double factor = slowness;
+        double left = (end - start) * (1 - 1 / factor);
+        long now = end;
+        while (left > 0 && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos((long) Math.min(left * factor, LOOK_NANOS));
+            long before = now;
             now = System.nanoTime();
+            left -= (now - before) / factor;
+            factor = slowness;
         }
         return now;
     }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -293,6 +294,22 @@ class SegmentedJournalTest {
             assertThat(told).containsExactly(1L, 1_001L);
             assertThat(journal.measures().batches().getMaxValue()).isBetween(1_000L, 1_001L);
             assertThat(journal.measures().batches().getTotalCount()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void aSyncInProgressEndsWithTheSlownessOfItsDisk() throws Exception {
+        MemoryStorage storage = new MemoryStorage();
+        storage.syncTakes(1_000_000);
+        try (SegmentedJournal journal = new SegmentedJournal(storage, "memory", recorded, SMALL)) {
+            journal.slow(1e9);
+            long write = append(journal, "slow");
+            LockSupport.parkNanos(100_000_000);
+            assertThat(journal.measures().writes()).isZero();
+
+            journal.slow(1);
+
+            recorded.awaitDurable(write);
         }
     }
 }
