@@ -327,8 +327,9 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
     }
 
     private void report(Exchange exchange) throws HttpException {
-        if (queue.condition().down()) {
-            throw new HttpException(503, "this server is down");
+        // Work stops a moment before the process is frozen, and the requests that pile up must not be reported.
+        if (queue.condition().down() || queue.condition().paused()) {
+            throw new HttpException(503, "this server is down or paused");
         }
         HeaderText headers =
                 WorkHeaders.writeLoad(queue.load(), HeaderText.json()).with(WorkHeaders.BACKLOG, queue.backlogNanos());

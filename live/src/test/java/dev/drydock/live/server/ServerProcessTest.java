@@ -284,6 +284,8 @@ class ServerProcessTest {
         setTroubles(server, new Trouble.Closing());
         assertThat(harbour.work(server.at(), MILLI).get().statusCode()).isEqualTo(503);
         assertThat(harbour.read(server.at(), "/load").statusCode()).isEqualTo(503);
+        setTroubles(server, new Trouble.Pause());
+        assertThat(harbour.read(server.at(), "/load").statusCode()).isEqualTo(503);
         setTroubles(server, new Trouble.BlackHole());
         CompletableFuture<HttpResponse<String>> never = harbour.work(server.at(), MILLI);
         // The request that failed counts too.
