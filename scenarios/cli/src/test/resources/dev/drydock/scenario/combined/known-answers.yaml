@@ -678,3 +678,17 @@ measure: {trials: 20}
 machines: {count: 1}
 nodes: {orchestrator: kubernetes, containers: {web: {replicas: 1, start: 0s, ready: 0s, stop: 2s, grace: 30s}}, changes: [{at: 3s, scale: web, to: 0}]}
 services: {api: {traffic: {arrivals: {trace: [2.9s]}}, work: 200ms, servers: {containers: web, pauses: {every: 5s, lasting: 5s}}}}
+---
+# errors from 0 to 0: The server reads the backlog of its pause only when it resumes, and has served it 200 ms later.
+scenario: controlled-delay-after-pause
+duration: 8s
+services:
+  api:
+    traffic: {arrivals: {constant: 10/s}}
+    work: 5ms
+    servers:
+      admission: {controlledDelay: {target: 1s, interval: 1s}}
+      faults:
+      - {at: 2s, for: 4s, pause: s1}
+    balancer: {policy: round-robin}
+measure: {trials: 1}

@@ -38,6 +38,8 @@ public final class Job extends Attempt {
     public long work;
     /** Time of arrival at its server. */
     public long arrived;
+    /** Time at which its server read it, which admission rules go by; later than its arrival only after a freeze. */
+    long read;
     /** Time it waited at its server for a core; for a waiting job, until {@link #since}. */
     public long waited;
     /** When its caller stops waiting, as far as its server knows; {@link Long#MAX_VALUE} for never. */

@@ -157,6 +157,7 @@ public abstract class SimServer extends Entity {
     /** Handles the arrival of a job, which is accepted unless the queue is full or a fault prevents it. */
     public final void arrive(Job job) {
         job.arrived = simulation.now();
+        job.read = job.arrived;
         if (!screens() || accepts(job)) {
             enter(job);
             admit(job);
@@ -168,7 +169,8 @@ public abstract class SimServer extends Entity {
 
     /** Handles a job that arrived during a freeze, and has been counted as present since. */
     final void read(Job job) {
-        job.waited = simulation.now() - job.arrived;
+        job.read = simulation.now();
+        job.waited = job.read - job.arrived;
         if (!faultEffects.meets(job) && !rejects(job)) {
             processor.accepts(job);
             admit(job);
@@ -229,7 +231,7 @@ public abstract class SimServer extends Entity {
 
     /** Returns whether a job that reaches the front of the queue is served; otherwise it must leave as rejected. */
     final boolean serves(Job job) {
-        return !hasRules || intake.serves(job.arrived, waiting(), job.deadline, simulation.now());
+        return !hasRules || intake.serves(job.read, waiting(), job.deadline, simulation.now());
     }
 
     /** Returns true if the last job to arrive is served next. */
@@ -296,7 +298,7 @@ public abstract class SimServer extends Entity {
         processor.completed(job);
         exit(job);
         if (hasRules) {
-            intake.served(job.arrived, simulation.now());
+            intake.served(job.read, simulation.now());
         }
         if (all.asksOthers(job) && !all.holdsCore) {
             away = away == null ? new JobList(jobs) : away;
