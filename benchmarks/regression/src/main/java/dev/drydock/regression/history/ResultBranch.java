@@ -18,7 +18,7 @@ final class ResultBranch {
     /** The conditions under which each build was first measured. */
     private final Map<Measured, Conditions> firstMeasured = new HashMap<>();
 
-    /** Results of another branch, which stand in until this one measures their builds, or goes on without that. */
+    /** Results of another branch, which this one replaces if it measures their builds next. */
     private final Set<Entry> borrowed = new HashSet<>();
 
     private final Set<BuildUnder> timedBaselines = new HashSet<>();
