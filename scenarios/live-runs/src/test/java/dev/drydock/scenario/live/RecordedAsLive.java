@@ -92,8 +92,7 @@ final class RecordedAsLive extends NotedNodes {
                 List.of(),
                 null,
                 null,
-                Stream.concat(faults.missing().stream(), failedTasks().map(Miss::other))
-                        .toList(),
+                Stream.concat(faults.missing().stream(), failedTasks()).toList(),
                 OptionalLong.empty(),
                 List.of(),
                 "",
@@ -104,11 +103,15 @@ final class RecordedAsLive extends NotedNodes {
     }
 
     /** Returns what the operator, which both kinds of run share, says of tasks that did not succeed. */
-    private Stream<String> failedTasks() {
+    private Stream<Miss> failedTasks() {
         return simulated.record().verdicts().stream()
                 .filter(verdict -> verdict.name().equals(Checks.COMPLETE))
                 .flatMap(verdict -> Stream.of(verdict.detail().split(Ending.SEPARATOR, -1)))
-                .filter(item -> item.matches("(add|remove|members|transfer) .*"));
+                .filter(item -> item.matches("(add|remove|members|transfer) .*"))
+                .map(item -> new Miss(
+                        item.contains(" was not answered when") ? Miss.Kind.UNFINISHED : Miss.Kind.REFUSED,
+                        item.split(" at \\d| was not answered when", 2)[0],
+                        item));
     }
 
     private void add(TimelineEvent event) {
