@@ -8,9 +8,6 @@ import org.apache.commons.math3.util.FastMath;
 
 /** Finds changes that were reverted before they became steps. They would pass for noise, and hide a later step. */
 final class Excursions {
-    /** Number of values before an excursion that show the noise. Another excursion among them is part of it. */
-    private static final int RECENT = 20;
-
     private Excursions() {}
 
     /** Returns the indices of the values that belong to none. */
@@ -22,7 +19,8 @@ final class Excursions {
             int length = at < next ? 0 : lengthAt(logs, at, FastMath.log1p(margin));
             if (length > 0) {
                 at += length;
-                next = at + RECENT;
+                // Another one so soon is part of the noise.
+                next = at + NoisySteps.RECENT;
             }
             kept.add(at);
         }
@@ -39,7 +37,9 @@ final class Excursions {
             if (gap > margin) {
                 double noise = Steps.QUIET
                         * Steps.usualMove(
-                                logs, Math.max(0, at - RECENT), Math.min(logs.length, until + Steps.SHORTEST));
+                                logs,
+                                Math.max(0, at - NoisySteps.RECENT),
+                                Math.min(logs.length, until + Steps.SHORTEST));
                 if (gap > noise && Math.abs(logs[until] - logs[at - 1]) <= Math.max(margin, noise / 2)) {
                     return until - at;
                 }

@@ -15,7 +15,7 @@ import org.apache.commons.math3.util.FastMath;
  */
 final class NoisySteps {
     /** Number of values before a jump that show the noise, if there are that many. */
-    private static final int RECENT = 20;
+    static final int RECENT = 20;
 
     /** A jump of this many times the third-highest noise counts, however high the two highest are. */
     private static final int FAR = 5;

@@ -63,7 +63,7 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
 
         private int results;
 
-        /** @param branches what {@link #forked} returned in an earlier pass */
+        /** @param branches what {@link #forked} returned in the first pass; empty in that pass */
         private Collector(Predicate<Benchmark> wanted, Map<Integer, List<Benchmark>> branches) {
             this.wanted = wanted;
             this.branches = branches;
@@ -90,9 +90,11 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
             results++;
             String oldBuild = firstName(result.oldBuild());
             String newBuild = firstName(result.newBuild());
-            variations
-                    .computeIfAbsent(result.benchmark(), any -> new Variations())
-                    .add(results, oldBuild, newBuild, result);
+            if (branches.isEmpty()) {
+                variations
+                        .computeIfAbsent(result.benchmark(), any -> new Variations())
+                        .add(results, oldBuild, newBuild, result);
+            }
             for (Benchmark branch : branches.getOrDefault(results, List.of(result.benchmark()))) {
                 series.computeIfAbsent(branch, ResultSeries::new).add(oldBuild, newBuild, result);
             }
