@@ -5,7 +5,7 @@ import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.process.ControlPort;
 import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.course.Miss;
-import dev.drydock.sim.fault.Healing;
+import dev.drydock.sim.fault.Lateness;
 import dev.drydock.sim.fault.NodeMeans;
 import java.util.ArrayDeque;
 import java.util.Map;
@@ -100,8 +100,8 @@ final class ProcessCommands {
     private void promptly(String name, Runnable sending) {
         long began = System.nanoTime();
         sending.run();
-        if (System.nanoTime() - began > Healing.MOST_LATE_NANOS) {
-            missed(name + " took over " + TimeText.seconds(Healing.MOST_LATE_NANOS) + " to accept a fault");
+        if (System.nanoTime() - began > Lateness.MOST_NANOS) {
+            missed(name + " took over " + TimeText.seconds(Lateness.MOST_NANOS) + " to accept a fault");
         }
     }
 

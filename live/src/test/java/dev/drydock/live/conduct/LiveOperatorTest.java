@@ -12,6 +12,7 @@ import dev.drydock.live.plan.StoreLoadPart.Site;
 import dev.drydock.live.service.HangGuard;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.record.TimelineEvent.Kind;
+import dev.drydock.record.course.Miss;
 import dev.drydock.sim.fault.NodeSelector;
 import dev.drydock.sim.operator.Agenda;
 import dev.drydock.sim.operator.OperatorObserver;
@@ -126,5 +127,29 @@ class LiveOperatorTest {
         assertThat(noted).containsExactly("asked remove n3", "DONE remove n3");
         assertThat(operator.missing()).isEmpty();
         assertThat(group.isMember(new NodeId(3))).isFalse();
+    }
+
+    @Test
+    void aTaskThatComesFarTooLateIsMissing() throws Exception {
+        Task remove = new Task.Remove(new NodeSelector.Named(List.of("n3")));
+        Agenda agenda = new Agenda(
+                List.of(new OperatorSpec.Once(Distribution.constant(SECOND), remove, HangGuard.NANOS)),
+                10 * SECOND,
+                new RandomStreams(1)::stream);
+        RunWorld world = new RunWorld(System.nanoTime() - 5 * SECOND, name -> new Draws(1));
+        Site site = new Site(new TreeMap<>(Map.of(1, ClientLink.BARE)));
+        List<Address> only = List.of(node("n1", "200 {\"done\":true}"));
+        LiveOperator operator =
+                new LiveOperator(world, agenda, nodes.start(), new Notes(), only, site, nodes.ports.control);
+
+        operator.start();
+        world.runUntil(2 * SECOND);
+        awaitAnswers(world, () -> noted.size() == 2);
+
+        assertThat(operator.missing())
+                .map(Miss::text)
+                .singleElement()
+                .asString()
+                .contains("tasks fell");
     }
 }

@@ -15,7 +15,7 @@ import dev.drydock.live.service.HangGuard;
 import dev.drydock.live.service.TestServers;
 import dev.drydock.record.Disruption;
 import dev.drydock.record.course.Miss;
-import dev.drydock.sim.fault.Healing;
+import dev.drydock.sim.fault.Lateness;
 import dev.drydock.sim.fault.RecurringFaults;
 import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.random.RandomStream;
@@ -409,7 +409,7 @@ class LiveServersTest {
     @Test
     void aFaultThatAProcessAcceptsLateIsMissing() {
         ports.register("api-s2", "/control/stall", body -> {
-            long until = System.nanoTime() + Healing.MOST_LATE_NANOS;
+            long until = System.nanoTime() + Lateness.MOST_NANOS;
             while (System.nanoTime() <= until) {
                 LockSupport.parkNanos(until - System.nanoTime());
             }

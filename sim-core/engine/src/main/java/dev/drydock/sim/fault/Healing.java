@@ -2,30 +2,25 @@ package dev.drydock.sim.fault;
 
 import dev.drydock.engine.Timer;
 import dev.drydock.engine.World;
-import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.course.Miss;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Begins faults, and undoes them when they are due to end, or all at once. The steps of one instant follow their {@link Phase}s,
  * however the faults are listed. A live fault may start late, and still lasts its whole time, unless a later step is due first.
  */
 public final class Healing {
-    /** A live step normally comes a tenth of a second late, and a few of them in a row take Docker a second. */
-    public static final long MOST_LATE_NANOS = 2_000_000_000L;
-
     private final World world;
     private final long end;
     private final Consumer<Runnable> asOneChange;
     private final NavigableMap<Place, Step> steps = new TreeMap<>(Place.ORDER);
+    private final Lateness lateness = new Lateness("faults");
     private long plans;
     private int open;
-    private long mostLate;
 
     /** The order within an instant. */
     enum Phase {
@@ -92,7 +87,7 @@ public final class Healing {
     /** Takes a step that is due at a time, which has come. Its own duration is no delay, because it may include a restart. */
     void takeNow(long due, Runnable action) {
         if (due < end) {
-            mostLate = Math.max(mostLate, world.now() - due);
+            lateness.add(world.now() - due);
         }
         action.run();
     }
@@ -127,12 +122,7 @@ public final class Healing {
 
     /** Returns these misses, and one more if a live run fell so far behind that faults were moved, cut short or left out. */
     List<Miss> withDelay(List<Miss> misses) {
-        if (mostLate <= MOST_LATE_NANOS || misses.stream().anyMatch(each -> each.kind() == Miss.Kind.APPARATUS)) {
-            return misses;
-        }
-        Miss delay = Miss.ofApparatus("faults fell " + TimeText.seconds(mostLate / 100_000_000 * 100_000_000)
-                + " behind their plan; use fewer faults or a less busy machine");
-        return Stream.concat(misses.stream(), Stream.of(delay)).toList();
+        return lateness.after(misses);
     }
 
     /** Returns the number of faults that are still to be undone. */

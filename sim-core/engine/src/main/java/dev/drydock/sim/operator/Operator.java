@@ -11,6 +11,7 @@ import dev.drydock.protocol.Result;
 import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.TimelineEvent.Kind;
 import dev.drydock.record.course.Miss;
+import dev.drydock.sim.fault.Lateness;
 import dev.drydock.sim.fault.NodeMeans;
 import dev.drydock.sim.node.Membership;
 import java.util.ArrayDeque;
@@ -48,6 +49,7 @@ public abstract class Operator extends Client {
     private long asked;
     private String refusal;
     private final List<Miss> missing = new ArrayList<>();
+    private final Lateness lateness = new Lateness("the operator's tasks");
 
     /** Creates an operator that has not started. */
     protected Operator(World world, Agenda agenda, NodeMeans group, Membership membership, OperatorObserver observer) {
@@ -95,6 +97,7 @@ public abstract class Operator extends Client {
         }
 
         private void begin() {
+            lateness.add(world().now() - due);
             List<AdminRequest> requests = agenda.begin(task, group, current != null);
             if (requests.isEmpty() && agenda.isNamed(task)) {
                 observer.remarked("the operator found no node for its task");
@@ -120,7 +123,7 @@ public abstract class Operator extends Client {
                 .filter(each -> !each.stubborn())
                 .forEach(each -> all.add(new Miss(
                         Miss.Kind.UNFINISHED, each.text(), each.text() + " was not answered when the trial ended")));
-        return all;
+        return lateness.after(all);
     }
 
     /**
