@@ -123,9 +123,10 @@ final class Segments implements AutoCloseable {
     }
 
     private void begin(SegmentHeader header, List<byte[]> records) throws IOException {
+        long start = System.nanoTime();
         last = SegmentWriter.create(storage, header, records, buffer);
         chain.add(header);
-        meter.created();
+        meter.created(start);
     }
 
     private void removeObsolete() throws IOException {

@@ -41,8 +41,9 @@ final class SyncMeter {
         batches.recordValue(records);
     }
 
-    /** Counts a segment that was created and synced. */
-    void created() {
+    /** Counts a segment that was created and synced since a time of {@link System#nanoTime}. */
+    void created(long start) {
+        stretch(start, System.nanoTime());
         syncs.incrementAndGet();
     }
 

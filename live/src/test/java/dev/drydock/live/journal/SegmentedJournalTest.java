@@ -258,6 +258,10 @@ class SegmentedJournalTest {
             assertThat(measures.bytes()).isGreaterThan(51 * 28L);
             assertThat(measures.batches().getMaxValue()).isEqualTo(1);
             assertThat(measures.syncNanos().getTotalCount()).isEqualTo(51);
+            journal.slow(30);
+            start = System.nanoTime();
+            recorded.awaitDurable(journal.checkpoint(List.of()));
+            assertThat(System.nanoTime() - start).isGreaterThanOrEqualTo(30 * sync);
             assertThatThrownBy(() -> journal.slow(0.5)).isInstanceOf(IllegalArgumentException.class);
         }
     }
