@@ -730,10 +730,12 @@ class CalibrateTruthTest {
         assertThat(List.of(
                         api.replace("30%", "40%"),
                         api.replace("constant", "poisson"),
+                        api.replace("round-robin", "random"),
+                        api.replace("speed: 1", "speed: 1, weight: 2"),
                         api.replace("speed: 1", "faults: [{ at: 1s, crash: s1 }]")))
                 .allSatisfy(other -> assertThat(
                                 compare(live, file("other", other), truth).err())
-                        .containsIgnoringWhitespaces("its group, servers, load, faults or operator differ"));
+                        .containsIgnoringWhitespaces("another scenario (services.api."));
     }
 
     @Test

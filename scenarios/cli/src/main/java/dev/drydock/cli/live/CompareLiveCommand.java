@@ -32,6 +32,7 @@ import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.wording.Setup;
 import dev.drydock.scenario.form.Forms;
 import dev.drydock.scenario.text.Nearest;
+import dev.drydock.scenario.text.Visible;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -157,8 +158,8 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
                 || other.durationNanos() != measured.durationNanos()
                 || other.warmupNanos() != measured.warmupNanos()) {
             warnOfOtherScenario(named, "its title, first service, duration or warm-up differs");
-        } else if (!runs.haveSameLoadAndFaults()) {
-            warnOfOtherScenario(named, "its group, servers, load, faults or operator differ");
+        } else {
+            runs.differingKey().ifPresent(key -> warnOfOtherScenario(named, Visible.of(key) + " differs"));
         }
     }
 

@@ -11,25 +11,31 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.files.LiveFiles;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.live.LiveResults;
-import dev.drydock.scenario.NodeGroup;
-import dev.drydock.scenario.Nodes;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.model.WorldModel;
+import dev.drydock.scenario.text.TreeLeaves;
 import dev.drydock.sim.service.spec.ServiceSpec;
-import dev.drydock.sim.service.spec.TrafficSpec;
 import dev.drydock.sim.service.traffic.RequestDraws;
-import dev.drydock.sim.workload.WorkloadSpec;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.stream.IntStream;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A live run and a simulated one, both read from their files. */
 final class StoredRuns {
+    /**
+     * The keys that do not describe the system, and those that a model fits. With a model's work, the same requests are another
+     * {@code load}, which is rounded.
+     */
+    private static final Pattern FREE = Pattern.compile("(about|seed|measure|expect|answer|sweep|live"
+            + "|network\\.jitter|nodes\\.(cpu|disk)"
+            + "|services\\.[^.]+\\.(work|traffic\\.load|balancer\\.(latency|betweenZones)))\\b");
+
     private final RunFolder live;
     private final RunRecord measured;
     private final RunRecord model;
@@ -79,38 +85,28 @@ final class StoredRuns {
         return new LiveResults(seen, Optional.of(model), Optional.of(comparison));
     }
 
-    /** Returns false if the scenarios are known to differ in their groups, or in what happens to their systems. */
-    boolean haveSameLoadAndFaults() {
+    /** Returns a key, other than those of a fitted model, in which the scenarios are known to describe different systems. */
+    Optional<String> differingKey() {
         return scenarios.stream()
-                .allMatch(both -> both.measured().variants().stream()
-                        .allMatch(one -> both.simulated().variants().stream()
+                .flatMap(both -> both.measured().variants().stream()
+                        .flatMap(one -> both.simulated().variants().stream()
                                 .filter(other -> other.settings().equals(one.settings()))
-                                .allMatch(other -> haveSameLoadAndFaults(one.scenario(), other.scenario()))));
+                                .flatMap(other -> differingKeys(one.scenario(), other.scenario()))))
+                .findFirst();
     }
 
-    private static boolean haveSameLoadAndFaults(Scenario one, Scenario other) {
-        return Stream.<Function<Scenario, ?>>of(
-                                each -> each.workload().map(WorkloadSpec::arrivals),
-                                each -> each.workload().map(WorkloadSpec::operations),
-                                each -> each.nodes().flatMap(Nodes::group).map(NodeGroup::protocols),
-                                each -> each.nodes().flatMap(Nodes::group).map(NodeGroup::count))
-                        .allMatch(part -> part.apply(one).equals(part.apply(other)))
-                && one.faults().equals(other.faults())
-                && one.operator().equals(other.operator())
-                && one.services().size() == other.services().size()
-                && IntStream.range(0, one.services().size())
-                        .allMatch(i -> haveSameLoadAndFaults(
-                                one.services().get(i), other.services().get(i)));
-    }
-
-    /** With a model's work, the same requests are another {@code load}, which is rounded. */
-    private static boolean haveSameLoadAndFaults(ServiceSpec one, ServiceSpec other) {
-        return one.servers().servers().size() == other.servers().servers().size()
-                && one.servers().faults().equals(other.servers().faults())
-                && one.traffic()
-                        .map(TrafficSpec::arrivals)
-                        .equals(other.traffic().map(TrafficSpec::arrivals))
-                && Math.abs(rate(one) - rate(other)) <= rate(one) / 100;
+    private static Stream<String> differingKeys(Scenario one, Scenario other) {
+        ScenarioLoader loader = new ScenarioLoader(Protocols.builtIn());
+        Map<String, Object> own = TreeLeaves.of("", loader.tree(one), Integer.MAX_VALUE);
+        Map<String, Object> theirs = TreeLeaves.of("", loader.tree(other), Integer.MAX_VALUE);
+        Stream<String> written = Stream.concat(own.keySet().stream(), theirs.keySet().stream())
+                .filter(key -> !FREE.matcher(key).lookingAt() && !Objects.equals(own.get(key), theirs.get(key)));
+        Stream<String> loads = one.services().stream()
+                .filter(service -> other.services().stream()
+                        .anyMatch(each -> each.name().equals(service.name())
+                                && Math.abs(rate(service) - rate(each)) > rate(service) / 100))
+                .map(service -> "services." + service.name() + ".traffic.load");
+        return Stream.concat(written, loads);
     }
 
     private static double rate(ServiceSpec service) {

@@ -293,8 +293,13 @@ public final class ScenarioLoader {
      * @throws Mistakes with every error in the file
      */
     public Object tree(ScenarioText text, List<Setting> settings) throws Mistakes {
-        return form.print(
+        return tree(
                 base(text, completed(text, settings), ScenarioText::document).scenario());
+    }
+
+    /** Returns a scenario as maps, lists and values, with every key. */
+    public Object tree(Scenario scenario) {
+        return form.print(scenario);
     }
 
     /**
@@ -307,6 +312,6 @@ public final class ScenarioLoader {
 
     /** Prints the scenario as YAML with every key, in a fixed order; the text reads back to an equal scenario. */
     public String print(Scenario scenario) {
-        return YamlPrinter.print(form.print(scenario));
+        return YamlPrinter.print(tree(scenario));
     }
 }
