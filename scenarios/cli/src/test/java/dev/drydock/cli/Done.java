@@ -15,7 +15,11 @@ import tools.jackson.databind.json.JsonMapper;
 /** What one use of the command line came to. */
 public record Done(int status, String out, String err) {
     static {
-        // As the launcher says it: ready-made scenarios are found from there.
+        setHome();
+    }
+
+    /** Tells where the ready-made scenarios are, as the launcher does. */
+    public static void setHome() {
         System.setProperty(
                 "drydock.home", Path.of("../..").toAbsolutePath().normalize().toString());
     }

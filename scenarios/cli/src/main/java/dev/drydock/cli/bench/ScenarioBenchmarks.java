@@ -48,6 +48,21 @@ final class ScenarioBenchmarks {
         return Files.exists(Path.of(name)) || (isScenario(name) && !isFile(name));
     }
 
+    /** Returns true if there are plug-ins, but none adds a measure, and a valid scenario names nothing in them. */
+    static boolean ignoresPlugins(String word, ScenarioOptions options) {
+        if (options.plugins().isEmpty()) {
+            return false;
+        }
+        Protocols own = Protocols.builtIn();
+        try {
+            options.load(GivenScenario.named(word).textWith(options.parsed(List.of())), own, List.of());
+        } catch (Mistakes needsThem) {
+            return false;
+        }
+        return options.protocols().measureProviders().size()
+                == own.measureProviders().size();
+    }
+
     /**
      * Reads a scenario and checks it as {@code drydock run} does.
      *

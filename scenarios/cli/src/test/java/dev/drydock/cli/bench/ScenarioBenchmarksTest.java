@@ -3,7 +3,9 @@ package dev.drydock.cli.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.drydock.cli.Done;
 import dev.drydock.cli.given.ScenarioOptions;
+import dev.drydock.cli.run.PlugIns;
 import dev.drydock.regression.BrokenBenchmark;
 import dev.drydock.regression.Build;
 import dev.drydock.regression.ProcessTurn;
@@ -156,8 +158,24 @@ class ScenarioBenchmarksTest {
 
     @Test
     void onlySomeReadyMadeScenariosHaveNamesLikeMethods() {
+        Done.setHome();
+
         assertThat(List.of("partition", ".partition", "compare/partition", "leader-partition", "parse", "a.yaml"))
                 .filteredOn(ScenarioBenchmarks::mayNameMethod)
                 .containsExactly("partition");
+    }
+
+    @Test
+    void aScenarioThatNamesNothingOfAPlugInIgnoresIt() throws Exception {
+        Path plugin = PlugIns.folder(folder, PlugIns.Idle.class);
+        ScenarioOptions given = CommandLine.populateCommand(new ScenarioOptions(), "--plugin=" + plugin);
+        for (String protocol : List.of("raft", "idle")) {
+            Path file = Files.writeString(
+                    folder.resolve("s.yaml"),
+                    "scenario: S\nnodes: { group: { protocol: %s, count: 3 } }".formatted(protocol));
+
+            assertThat(ScenarioBenchmarks.ignoresPlugins(file.toString(), given))
+                    .isEqualTo(protocol.equals("raft"));
+        }
     }
 }

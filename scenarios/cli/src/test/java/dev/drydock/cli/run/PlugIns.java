@@ -41,7 +41,7 @@ public final class PlugIns {
     private PlugIns() {}
 
     /** Returns a folder for {@code --plugin} that names these providers. */
-    static Path folder(Path parent, Class<?>... providers) throws IOException {
+    public static Path folder(Path parent, Class<?>... providers) throws IOException {
         Path folder = Files.createTempDirectory(parent, "plugin");
         Path services = Files.createDirectories(folder.resolve("META-INF/services"));
         for (Class<?> provider : providers) {
