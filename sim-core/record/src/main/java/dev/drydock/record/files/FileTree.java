@@ -85,17 +85,14 @@ public final class FileTree {
 
     /** Resolves symbolic links. The file itself need not exist. */
     public static Path real(Path path) {
-        Path absolute = path.toAbsolutePath().normalize();
+        Path absolute = path.toAbsolutePath();
         try {
-            if (Files.exists(absolute)) {
-                return absolute.toRealPath();
-            }
-        } catch (IOException e) {
-            return absolute;
+            return absolute.toRealPath();
+        } catch (IOException missing) {
+            return absolute.getParent() == null
+                    ? absolute
+                    : real(absolute.getParent()).resolve(absolute.getFileName()).normalize();
         }
-        return absolute.getParent() == null
-                ? absolute
-                : real(absolute.getParent()).resolve(absolute.getFileName());
     }
 
     /** Returns true if two paths are equal, or lead to one existing file or folder. */

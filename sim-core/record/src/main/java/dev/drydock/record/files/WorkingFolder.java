@@ -1,6 +1,5 @@
 package dev.drydock.record.files;
 
-import java.io.IOException;
 import java.nio.file.Path;
 
 /**
@@ -18,9 +17,12 @@ final class WorkingFolder {
 
     /** Returns the relative path from a run's folder, which must exist, to the current working folder. */
     static String from(Path run) {
-        Path working = real(Path.of(""));
+        Path working = FileTree.real(Path.of(""));
         try {
-            return PendingFolder.shown(real(run)).relativize(working).toString().replace('\\', '/');
+            return PendingFolder.shown(FileTree.real(run))
+                    .relativize(working)
+                    .toString()
+                    .replace('\\', '/');
         } catch (IllegalArgumentException anotherDrive) {
             return working.toString();
         }
@@ -32,14 +34,6 @@ final class WorkingFolder {
                 .map(RunHead::startedFrom)
                 .filter(known -> !known.isEmpty())
                 .orElse(USUAL);
-        return real(run.path()).resolve(way).normalize();
-    }
-
-    private static Path real(Path path) {
-        try {
-            return path.toRealPath();
-        } catch (IOException missing) {
-            return path.toAbsolutePath().normalize();
-        }
+        return FileTree.real(run.path()).resolve(way).normalize();
     }
 }
