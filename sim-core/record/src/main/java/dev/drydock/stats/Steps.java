@@ -189,16 +189,20 @@ public final class Steps {
         return level.length <= 3 * SHORTEST && StatUtils.max(level) > (1 + 3 * margin) * StatUtils.min(level);
     }
 
-    /** Returns true if the last values of a level are apart from an earlier run of values, by more than the margin and the noise. */
+    /**
+     * Returns true if the last values of a level are above as many earlier ones, or below an earlier run, by more than the margin and
+     * the noise. Single high values are common, but low ones show the level between excursions.
+     */
     private static boolean endsApart(double[] level, double margin) {
         double[] logs = Arrays.stream(level).map(FastMath::log).toArray();
-        double least = Math.max(FastMath.log1p(margin), QUIET * usualMove(logs, 0, logs.length));
+        double noise = QUIET * usualMove(logs, 0, logs.length);
+        double least = FastMath.log1p(margin);
         int last = logs.length - SHORTEST;
-        double low = StatUtils.min(logs, last, SHORTEST);
+        double lowest = Arrays.stream(logs).sorted().toArray()[SHORTEST - 1];
         double high = StatUtils.max(logs, last, SHORTEST);
-        return IntStream.range(0, last)
-                .anyMatch(at -> low - StatUtils.max(logs, at, SHORTEST) > least
-                        || StatUtils.min(logs, at, SHORTEST) - high > least);
+        return StatUtils.min(logs, last, SHORTEST) - lowest > Math.max(least, noise / 2)
+                || IntStream.range(0, last)
+                        .anyMatch(at -> StatUtils.min(logs, at, SHORTEST) - high > Math.max(least, noise));
     }
 
     /** Returns true if the value at an end is far beyond a part of its level, or beyond it together with its neighbour. */

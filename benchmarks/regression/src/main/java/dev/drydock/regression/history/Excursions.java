@@ -1,30 +1,54 @@
 package dev.drydock.regression.history;
 
 import dev.drydock.stats.Steps;
+import dev.drydock.stats.Steps.Step;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
-import java.util.stream.IntStream;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.apache.commons.math3.util.FastMath;
 
-/** Finds changes that were reverted before they became steps. They would pass for noise, and hide a later step. */
+/** Changes that were reverted before they became steps. They would pass for noise, and hide or move a later step. */
 final class Excursions {
-    private Excursions() {}
+    private static final int NEAR = 2 * NoisySteps.RECENT;
 
-    /** Returns the indices of the values that belong to none. */
-    static int[] without(double[] values, double margin) {
+    private final double[] levelled;
+    private final double margin;
+
+    /** The logarithm of each one's first value, by its index. */
+    private final NavigableMap<Integer, Double> reached = new TreeMap<>();
+
+    Excursions(double[] values, double margin) {
+        this.levelled = values.clone();
+        this.margin = FastMath.log1p(margin);
         double[] logs = Arrays.stream(values).map(FastMath::log).toArray();
-        IntStream.Builder kept = IntStream.builder();
-        int next = 1;
-        for (int at = 0; at < logs.length; at++) {
-            int length = at < next ? 0 : lengthAt(logs, at, FastMath.log1p(margin));
+        for (int at = 1; at < logs.length; at++) {
+            int length = lengthAt(logs, at, this.margin);
             if (length > 0) {
+                Arrays.fill(levelled, at, at + length, (values[at - 1] + values[at + length]) / 2);
+                reached.put(at, logs[at]);
                 at += length;
-                // Another one so soon is part of the noise.
-                next = at + NoisySteps.RECENT;
             }
-            kept.add(at);
         }
-        return kept.build().toArray();
+    }
+
+    boolean isEmpty() {
+        return reached.isEmpty();
+    }
+
+    /** Returns the values as they would be without them. */
+    double[] levelled() {
+        return levelled;
+    }
+
+    /** Returns true if several nearby ones go to either side of a step. The benchmark may then just have two usual times. */
+    boolean resemble(Step step) {
+        double before = FastMath.log(levelled[step.at() - 1]);
+        double after = FastMath.log(levelled[step.at()]);
+        return reached.subMap(step.at() - NEAR, step.at() + NEAR).values().stream()
+                        .filter(each -> Math.min(Math.abs(each - before), Math.abs(each - after)) <= margin)
+                        .count()
+                > 1;
     }
 
     /** Returns the number of values from an index on that leave the level far behind, if the next one is back; otherwise 0. */
@@ -39,7 +63,7 @@ final class Excursions {
                         * Steps.usualMove(
                                 logs,
                                 Math.max(0, at - NoisySteps.RECENT),
-                                Math.min(logs.length, until + Steps.SHORTEST));
+                                Math.min(logs.length, Math.max(until + 1, 2 * Steps.SHORTEST)));
                 if (gap > noise && Math.abs(logs[until] - logs[at - 1]) <= Math.max(margin, noise / 2)) {
                     return until - at;
                 }

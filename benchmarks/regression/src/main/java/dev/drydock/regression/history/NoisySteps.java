@@ -22,19 +22,24 @@ final class NoisySteps {
 
     private NoisySteps() {}
 
-    /** Finds steps in times. {@link Excursions} are left out if they hide a slowdown. */
+    /** Finds steps in times. {@link Excursions} are left out, unless that loses a slowdown. */
     static List<Step> ofTimes(double[] values, double margin) {
         List<Step> steps = lasting(values, margin);
-        int[] kept = Excursions.without(values, margin);
-        if (kept.length == values.length) {
+        Excursions excursions = new Excursions(values, margin);
+        if (excursions.isEmpty()) {
             return steps;
         }
-        List<Step> without = lasting(
-                        Arrays.stream(kept).mapToDouble(at -> values[at]).toArray(), margin)
-                .stream()
-                .map(step -> new Step(kept[step.at()], step.before(), step.after()))
+        List<Step> without = lasting(excursions.levelled(), margin).stream()
+                .filter(step -> !excursions.resemble(step) || steps.stream().anyMatch(each -> each.at() == step.at()))
                 .toList();
-        return slowdowns(without) > slowdowns(steps) ? without : steps;
+        return slowdowns(without) >= Math.max(1, slowdowns(steps)) ? without : steps;
+    }
+
+    /** Returns true if times may have further steps, also beneath {@link Excursions}. */
+    static boolean mayHide(double[] values, List<Step> steps, double margin) {
+        Excursions excursions = new Excursions(values, margin);
+        return Steps.mayHide(values, steps, margin)
+                || (!excursions.isEmpty() && slowdowns(lasting(excursions.levelled(), margin)) > slowdowns(steps));
     }
 
     private static long slowdowns(List<Step> steps) {

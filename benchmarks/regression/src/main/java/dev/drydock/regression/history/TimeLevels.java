@@ -245,6 +245,6 @@ final class TimeLevels implements Levels {
                 untimed
                         || unclear
                         || bridged.contains(scale.getFirst().reference)
-                        || Steps.mayHide(values, steps, margin));
+                        || NoisySteps.mayHide(values, steps, margin));
     }
 }

@@ -651,18 +651,21 @@ class GeneratedHistoryTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void aRevertedRegressionHidesNoLaterStep(int seed) {
+    void revertedRegressionsNeitherHideNorMoveALaterStep(int seed) {
         random = new Random(seed);
-        int from = random.nextInt(1, 9);
-        int until = from + random.nextInt(1, Steps.SHORTEST);
-        int step = until + random.nextInt(Steps.SHORTEST, 10);
-        double[] times = IntStream.range(0, step + Steps.SHORTEST)
-                .mapToDouble(at ->
-                        random.nextDouble(0.995, 1.005) * (at >= step ? 1.06 : at >= from && at < until ? 1.5 : 1))
+        List<Double> levels = new ArrayList<>(Collections.nCopies(random.nextInt(1, 9), 1.0));
+        for (int left = random.nextInt(1, 4); left > 0; left--) {
+            levels.addAll(Collections.nCopies(random.nextInt(1, Steps.SHORTEST), random.nextDouble(1.4, 3)));
+            levels.addAll(Collections.nCopies(random.nextInt(3, 10), 1.0));
+        }
+        int step = levels.size();
+        levels.addAll(Collections.nCopies(random.nextInt(Steps.SHORTEST, 12), random.nextDouble(1.06, 1.2)));
+        double[] times = levels.stream()
+                .mapToDouble(level -> level * random.nextDouble(0.995, 1.005))
                 .toArray();
 
         assertThat(NoisySteps.ofTimes(times, MARGIN))
-                .as("%d to %d", from, until)
+                .as("%s", levels)
                 .filteredOn(each -> each.change() > 0)
                 .map(Step::at)
                 .containsExactly(step);
