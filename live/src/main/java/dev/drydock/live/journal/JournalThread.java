@@ -16,7 +16,7 @@ final class JournalThread implements Runnable {
     private long done;
     private long reported;
     private boolean marked = true;
-    private boolean stopped;
+    private volatile boolean stopped;
     private boolean full;
     private boolean ranOut;
 
@@ -94,7 +94,6 @@ final class JournalThread implements Runnable {
             }
             case JournalWork.Append append -> {
                 if (!stopped) {
-                    requireRoom();
                     segments.append(append.record());
                     done++;
                 }
@@ -102,7 +101,6 @@ final class JournalThread implements Runnable {
             case JournalWork.Checkpoint checkpoint -> {
                 commit();
                 if (!stopped) {
-                    requireRoom();
                     segments.checkpoint(checkpoint.records());
                     done++;
                     commit();
@@ -125,11 +123,13 @@ final class JournalThread implements Runnable {
         }
     }
 
-    private synchronized void requireRoom() throws IOException {
+    /** Fails a write on a full disk when it is issued, because this thread may be in a slow sync for longer than the disk is full. */
+    synchronized boolean hasRoom() {
         if (full) {
             ranOut = true;
-            throw new IOException("No space left on device");
+            fail(new IOException("No space left on device"));
         }
+        return !full;
     }
 
     /** Syncs what was written and notifies the listener. Does nothing after a failure. */
@@ -138,7 +138,10 @@ final class JournalThread implements Runnable {
             segments.sync();
             reported = done;
             marked = false;
-            listener.durable(done);
+            // A write may have failed during the sync.
+            if (!stopped) {
+                listener.durable(done);
+            }
         }
     }
 
@@ -146,7 +149,7 @@ final class JournalThread implements Runnable {
      * Reports the first failure. A failed sync is never repeated, because the system may have discarded the data that
      * it could not write.
      */
-    private void fail(Throwable cause) {
+    private synchronized void fail(Throwable cause) {
         if (!stopped) {
             stopped = true;
             String why = cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();

@@ -32,7 +32,7 @@ public interface NodeJournal extends AutoCloseable {
      */
     record Found(List<byte[]> records, Condition condition) {}
 
-    /** Receives the results of writes, on the journal's thread. */
+    /** Receives the results of writes, on the journal's thread or the writer's. */
     interface Listener {
         /** Every write up to this number is durable. */
         void durable(long number);

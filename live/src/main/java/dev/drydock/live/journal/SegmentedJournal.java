@@ -69,7 +69,7 @@ public final class SegmentedJournal implements NodeJournal {
     @Override
     public long append(byte[] record) {
         requireLength(record);
-        return queue.add(new JournalWork.Append(record));
+        return write(new JournalWork.Append(record));
     }
 
     /**
@@ -81,7 +81,15 @@ public final class SegmentedJournal implements NodeJournal {
     @Override
     public long checkpoint(List<byte[]> records) {
         records.forEach(this::requireLength);
-        return queue.add(new JournalWork.Checkpoint(List.copyOf(records)));
+        return write(new JournalWork.Checkpoint(List.copyOf(records)));
+    }
+
+    private long write(JournalWork work) {
+        if (!writer.hasRoom()) {
+            // Closing waits for the sync in progress.
+            meter.slow(1);
+        }
+        return queue.add(work);
     }
 
     /**

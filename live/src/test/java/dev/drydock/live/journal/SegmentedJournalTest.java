@@ -316,4 +316,22 @@ class SegmentedJournalTest {
             recorded.awaitDurable(write);
         }
     }
+
+    @Test
+    void aFullDiskFailsAWriteThatWouldWaitForASlowSync() throws Exception {
+        MemoryStorage storage = new MemoryStorage();
+        storage.syncTakes(1_000_000);
+        try (SegmentedJournal journal = new SegmentedJournal(storage, "memory", recorded, SMALL)) {
+            journal.slow(1e9);
+            append(journal, "slow");
+            LockSupport.parkNanos(20_000_000);
+
+            journal.full(true);
+            append(journal, "refused");
+            journal.full(false);
+
+            assertThat(journal.ranOut()).isTrue();
+            assertThat(recorded.failures()).singleElement().asString().endsWith("No space left on device");
+        }
+    }
 }
