@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Fits the keys of a scenario that describe disks, processors, network and services to the measurements of a live run.
@@ -27,6 +28,12 @@ public final class Calibration {
 
     /** Minimum share of the service times that steady servers must have to represent all. */
     private static final double REPRESENTATIVE = 0.25;
+
+    /** The quantile up to which a fit describes the work. */
+    private static final double RELIABLE = 0.995;
+
+    /** The share of that quantile which some measured work must reach. */
+    private static final double NEARLY = 0.9;
 
     /** Share of timeouts that gets a warning. Without its longest 1 %, exponential work is about 5 % shorter. */
     private static final double MANY_TIMEOUTS = 0.01;
@@ -310,7 +317,8 @@ public final class Calibration {
                                 .map(each -> each.stretched(service.steady().get(each.subject())))
                                 .toList(),
                         Kind.WORK)
-                .filter(times -> times.count() >= Math.max(FEWEST, REPRESENTATIVE * (double) all));
+                .filter(times -> times.count() >= Math.max(FEWEST, REPRESENTATIVE * (double) all))
+                .filter(times -> reachesTail(service));
         double[] ratios = WorkRatios.of(paired, service);
         long count = steady.map(PooledDurations::count)
                 .orElse(paired.stream().mapToLong(Sampled::count).sum()
@@ -344,6 +352,16 @@ public final class Calibration {
                                     ? "are health checks, or far from any simulated time"
                                     : "are far from any simulated time"));
         }
+    }
+
+    /** Returns true if the steady servers got some of the scenario's longest work, which a short run may never draw. */
+    private static boolean reachesTail(Service service) {
+        long[] work = service.work().orElseThrow().quantiles();
+        double tail = NEARLY * (double) work[(int) (RELIABLE * work.length)];
+        return service.steady().keySet().stream()
+                .flatMap(server -> Stream.ofNullable(service.sizes().get(server)))
+                .flatMap(sizes -> sizes.quantiles().stream())
+                .anyMatch(size -> size >= tail);
     }
 
     private void service(Service service) {

@@ -231,6 +231,22 @@ class CalibrateTruthTest {
 
     @Test
     @Tag("simulation")
+    void rareWorkStaysInTheModelIfTheRunNeverDrewIt() throws Exception {
+        String work = "{ bimodal: { short: 5ms, long: 200ms, share: 1% } }";
+        for (int seed = 1; seed <= 4; seed++) {
+            String text = SERVICE.formatted("{ poisson: 6/s }", work, "speed: 1", "random") + "seed: " + seed;
+            LiveFiles live = PretendedLiveRun.write(
+                    file("scenario", HEAD + text), file("truth", "{}"), folder.resolve("live" + seed), 0);
+            Path model = folder.resolve("model" + seed + ".yaml");
+
+            drydock("calibrate", live.folder().path(), "--out", model);
+
+            assertThat(model).content().as("seed %d", seed).containsPattern("(19|20)\\d(\\.\\d+)?ms");
+        }
+    }
+
+    @Test
+    @Tag("simulation")
     void theOverheadOfShortWorkDoesNotStretchLongWork() throws Exception {
         String work = "{ empirical: [1ms, 1ms, 1ms, 50ms] }";
         String truth = "services: { api: { work: { empirical: [1.5ms, 1.5ms, 1.5ms, 50.5ms] } } }";

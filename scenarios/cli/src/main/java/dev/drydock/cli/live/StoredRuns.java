@@ -33,7 +33,7 @@ final class StoredRuns {
      * {@code load}, which is rounded.
      */
     private static final Pattern FREE = Pattern.compile("(about|seed|measure|expect|answer|sweep|live"
-            + "|network\\.jitter|nodes\\.(cpu|disk)"
+            + "|network\\.jitter|nodes\\.(cpu|disk\\.(sync|write|bandwidth))"
             + "|services\\.[^.]+\\.(work|traffic\\.load|balancer\\.(latency|betweenZones)))\\b");
 
     private final RunFolder live;
