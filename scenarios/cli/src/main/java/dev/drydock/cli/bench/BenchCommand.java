@@ -304,10 +304,7 @@ public final class BenchCommand implements Callable<Integer> {
                         + word + " or the scenario");
             }
             measured.add(ScenarioBenchmarks.of(word, scenario));
-            if (ScenarioBenchmarks.ignoresPlugins(word, scenario)) {
-                note("warning: " + word + " is valid without --plugin, so it may not run that code;"
-                        + " name the plug-in's protocol or policy in it");
-            }
+            ScenarioBenchmarks.unusedPlugins(word, scenario).ifPresent(this::note);
         }
         if (against == null) {
             throw new InputException("a scenario can only be compared with an older build: name it with"

@@ -231,7 +231,7 @@ final class BenchCounts {
         try (JmhRace race = start.apply(SHORT);
                 JmhRace longer = withMeans ? start.apply(LONG) : null) {
             if (!selection.isWholeFile()) {
-                BenchPatterns.unusedParams(flags.values("p"), race.benchmarks()).forEach(text::note);
+                BenchPatterns.unusedParams(flags, race.benchmarks()).forEach(text::note);
             }
             text.labels(
                     Stream.concat(race.benchmarks().stream(), methods.stream().map(Counted::benchmark))
@@ -278,6 +278,7 @@ final class BenchCounts {
                 scenarios.add(ScenarioBenchmarks.of(
                         selection.spelling(word),
                         keys.equals(scenario.changedKeys()) ? scenario : scenario.with(keys)));
+                ScenarioBenchmarks.unusedPlugins(word, scenario).ifPresent(text::note);
             }
         }
         return scenarios;

@@ -157,6 +157,14 @@ final class BenchFlags {
                 .toList();
     }
 
+    /** Names of the parameters that -p sets. */
+    List<String> params() {
+        return flags.stream()
+                .filter(flag -> flag.name().equals("p"))
+                .map(flag -> flag.value().orElseThrow().split("=", 2)[0])
+                .toList();
+    }
+
     Optional<Integer> count(String name) {
         return value(name).map(Integer::valueOf);
     }

@@ -37,12 +37,11 @@ final class BenchPatterns {
                         .toList();
     }
 
-    /** Returns a warning for each value of -p whose parameter none of the benchmarks has. */
-    static List<String> unusedParams(List<String> values, List<Benchmark> benchmarks) {
+    /** Returns a warning for each parameter of -p that none of the benchmarks has. */
+    static List<String> unusedParams(BenchFlags flags, List<Benchmark> benchmarks) {
         SortedSet<String> known = new TreeSet<>();
         benchmarks.forEach(benchmark -> known.addAll(benchmark.params().keySet()));
-        return values.stream()
-                .map(value -> value.split("=", 2)[0])
+        return flags.params().stream()
                 .filter(name -> !known.contains(name))
                 .distinct()
                 .map(name -> "warning: -p " + name + " has no effect: no selected benchmark has this parameter"

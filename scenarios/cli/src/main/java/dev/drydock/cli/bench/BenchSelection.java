@@ -167,17 +167,17 @@ record BenchSelection(AcceptedCounts accepted, boolean accept, BenchFlags flags)
                                         .equals(benchmark.params().keySet()));
     }
 
-    /** Returns the selected methods of the file that are not there. With -p, those may still exist unless they were replaced. */
+    /** Returns the selected methods of the file that are not there. With -p, other values may still exist unless they were replaced. */
     List<Counted> removed(List<Benchmark> there) {
-        if (!isWholeFile() && flags.has("p")) {
-            return methods().stream()
-                    .filter(each -> accept && there.stream().anyMatch(now -> replaces(now, each.benchmark())))
-                    .toList();
-        }
+        Set<String> names = there.stream().map(Benchmark::name).collect(Collectors.toSet());
         Predicate<String> selected = BenchPatterns.any(patterns()).and(not(BenchPatterns.any(flags.values("e"))));
         return methods().stream()
                 .filter(each -> !there.contains(each.benchmark()))
                 .filter(each -> selected.test(each.benchmark().name()))
+                .filter(each -> isWholeFile()
+                        || !flags.has("p")
+                        || !names.contains(each.benchmark().name())
+                        || (accept && there.stream().anyMatch(now -> replaces(now, each.benchmark()))))
                 .toList();
     }
 

@@ -36,7 +36,7 @@ record BenchSuites(BenchFlags flags, Consumer<String> notes) implements BenchSub
         JmhRace race = JmhRace.start(
                 builds.stream().map(Side::of).toList(), new JmhCommand(java, flags.words()), log, new Random());
         BenchPatterns.unusedParams(
-                        flags.values("p"),
+                        flags,
                         Stream.concat(race.benchmarks().stream(), race.unmatched().stream())
                                 .toList())
                 .forEach(notes);

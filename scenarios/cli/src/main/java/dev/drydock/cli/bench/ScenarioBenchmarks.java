@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Turns scenarios into benchmarks. */
@@ -48,19 +49,24 @@ final class ScenarioBenchmarks {
         return Files.exists(Path.of(name)) || (isScenario(name) && !isFile(name));
     }
 
-    /** Returns true if there are plug-ins, but none adds a measure, and a valid scenario names nothing in them. */
-    static boolean ignoresPlugins(String word, ScenarioOptions options) {
+    /** Returns a warning if a valid scenario names nothing in its plug-ins, and they add no measure and replace no example. */
+    static Optional<String> unusedPlugins(String word, ScenarioOptions options) {
         if (options.plugins().isEmpty()) {
-            return false;
+            return Optional.empty();
         }
         Protocols own = Protocols.builtIn();
+        Protocols all = options.protocols();
+        if (all.measureProviders().size() > own.measureProviders().size()
+                || all.byName().keySet().stream().anyMatch(own::isExample)) {
+            return Optional.empty();
+        }
         try {
             options.load(GivenScenario.named(word).textWith(options.parsed(List.of())), own, List.of());
         } catch (Mistakes needsThem) {
-            return false;
+            return Optional.empty();
         }
-        return options.protocols().measureProviders().size()
-                == own.measureProviders().size();
+        return Optional.of("warning: " + word + " is valid without --plugin, so it may not run that code;"
+                + " name the plug-in's protocol or policy in it");
     }
 
     /**

@@ -106,6 +106,8 @@ class BenchCountsTest {
         assertThat(accepting.removed(now)).isEqualTo(all);
         assertThat(accepting.removed(now.subList(0, 1))).containsExactly(all.getFirst());
         assertThat(accepting.removed(List.of(all.getFirst().benchmark()))).isEmpty();
+        assertThat(new BenchSelection(AcceptedCounts.read(file), false, flags).removed(List.of()))
+                .isEqualTo(all);
     }
 
     @ParameterizedTest
@@ -208,8 +210,11 @@ class BenchCountsTest {
     @Test
     void aParameterThatNoBenchmarkHasIsNamed() {
         Benchmark sized = new Benchmark("A.a", "avgt", new TreeMap<>(Map.of("size", "8")));
+        BenchFlags flags = new BenchFlags();
+        flags.add("-p", () -> Optional.of("size=1,2"));
+        flags.add("-p", () -> Optional.of("sise=3"));
 
-        assertThat(BenchPatterns.unusedParams(List.of("size=1,2", "sise=3"), List.of(sized)))
+        assertThat(BenchPatterns.unusedParams(flags, List.of(sized)))
                 .singleElement()
                 .asString()
                 .startsWith("warning: -p sise has no effect")

@@ -174,7 +174,7 @@ class ScenarioBenchmarksTest {
                     folder.resolve("s.yaml"),
                     "scenario: S\nnodes: { group: { protocol: %s, count: 3 } }".formatted(protocol));
 
-            assertThat(ScenarioBenchmarks.ignoresPlugins(file.toString(), given))
+            assertThat(ScenarioBenchmarks.unusedPlugins(file.toString(), given).isPresent())
                     .isEqualTo(protocol.equals("raft"));
         }
     }
