@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.function.IntToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -104,9 +106,12 @@ final class WorkRatios {
         NavigableMap<Long, List<Ratio>> timed =
                 ratios.stream().collect(Collectors.groupingBy(Ratio::size, TreeMap::new, Collectors.toList()));
         double[] ordered = new double[ratios.size()];
+        IntToLongFunction workAt = i -> work[i * work.length / ordered.length];
+        IntPredicate wasTimed = i -> (double) workAt.applyAsLong(i) <= ALIKE * (double) timed.lastKey();
         IntStream.range(0, ordered.length)
+                .filter(wasTimed)
                 .boxed()
-                .collect(Collectors.groupingBy(i -> nearest(timed, work[i * work.length / ordered.length])))
+                .collect(Collectors.groupingBy(i -> nearest(timed, workAt.applyAsLong(i))))
                 .forEach((size, places) -> {
                     List<Ratio> alike = timed.get(size);
                     for (int i = 0; i < places.size(); i++) {
@@ -114,6 +119,11 @@ final class WorkRatios {
                                 .value();
                     }
                 });
+        // Far longer work gets a usual ratio: among equal sizes, the last ones are stalls.
+        IntStream.range(0, ordered.length).filter(wasTimed.negate()).forEach(i -> {
+            List<Ratio> alike = timed.get(nearest(timed, workAt.applyAsLong(i)));
+            ordered[i] = alike.get(alike.size() / 2).value();
+        });
         return ordered;
     }
 

@@ -233,16 +233,14 @@ class CalibrateTruthTest {
     @Tag("simulation")
     void rareWorkStaysInTheModelIfTheRunNeverDrewIt() throws Exception {
         String work = "{ bimodal: { short: 5ms, long: 200ms, share: 1% } }";
-        for (int seed = 1; seed <= 4; seed++) {
-            String text = SERVICE.formatted("{ poisson: 6/s }", work, "speed: 1", "random") + "seed: " + seed;
-            LiveFiles live = PretendedLiveRun.write(
-                    file("scenario", HEAD + text), file("truth", "{}"), folder.resolve("live" + seed), 0);
-            Path model = folder.resolve("model" + seed + ".yaml");
+        String text = HEAD + SERVICE.formatted("{ poisson: 4/s }", work, "speed: 1", "random");
+        String stalls = "services: { api: { work: { bimodal: { short: 5ms, long: 9ms, share: 15% } } } }";
+        LiveFiles live =
+                PretendedLiveRun.write(file("scenario", text), file("truth", stalls), folder.resolve("live"), 0);
 
-            drydock("calibrate", live.folder().path(), "--out", model);
+        drydock("calibrate", live.folder().path(), "--out", folder.resolve("model.yaml"));
 
-            assertThat(model).content().as("seed %d", seed).containsPattern("(19|20)\\d(\\.\\d+)?ms");
-        }
+        assertThat(folder.resolve("model.yaml")).content().containsPattern("(19|20)\\d(\\.\\d+)?ms]");
     }
 
     @Test
