@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Fits the keys of a scenario that describe disks, processors, network and services to the measurements of a live run.
@@ -318,7 +317,7 @@ public final class Calibration {
                                 .toList(),
                         Kind.WORK)
                 .filter(times -> times.count() >= Math.max(FEWEST, REPRESENTATIVE * (double) all))
-                .filter(times -> reachesTail(service));
+                .filter(times -> reachesTail(times, service));
         double[] ratios = WorkRatios.of(paired, service);
         long count = steady.map(PooledDurations::count)
                 .orElse(paired.stream().mapToLong(Sampled::count).sum()
@@ -354,14 +353,10 @@ public final class Calibration {
         }
     }
 
-    /** Returns true if the steady servers got some of the scenario's longest work, which a short run may never draw. */
-    private static boolean reachesTail(Service service) {
+    /** Returns true if the times include some of the scenario's longest work, which a short run may never draw. */
+    private static boolean reachesTail(PooledDurations times, Service service) {
         long[] work = service.work().orElseThrow().quantiles();
-        double tail = NEARLY * (double) work[(int) (RELIABLE * work.length)];
-        return service.steady().keySet().stream()
-                .flatMap(server -> Stream.ofNullable(service.sizes().get(server)))
-                .flatMap(sizes -> sizes.quantiles().stream())
-                .anyMatch(size -> size >= tail);
+        return times.quantile(1) >= NEARLY * (double) work[(int) (RELIABLE * work.length)];
     }
 
     private void service(Service service) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.DoubleBinaryOperator;
+import java.util.stream.IntStream;
 import org.apache.commons.math3.distribution.AbstractRealDistribution;
 import org.apache.commons.math3.distribution.ExponentialDistribution;
 import org.apache.commons.math3.distribution.GammaDistribution;
@@ -36,6 +37,11 @@ public final class Fit {
     private static final double ONE_TIME = 0.02;
 
     private static final int QUANTILES = 200;
+    private static final int MOST_QUANTILES = 1_000;
+
+    /** Durations of this many times the mean matter however rare they are. */
+    private static final double RARE = 5;
+
     private static final int LARGEST_ERLANG = 200;
     static final double Z99 = 2.3263478740408408;
 
@@ -192,11 +198,20 @@ public final class Fit {
 
     /** Returns the measured distribution itself: its quantiles at the centres of equal shares. */
     private CandidateFit empirical() {
-        List<Object> quantiles = new ArrayList<>();
-        for (int i = 0; i < QUANTILES; i++) {
-            quantiles.add(ModelNumbers.text(values[(int) ((i + 0.5) / QUANTILES * values.length)]));
-        }
+        double[] few = quantiles(QUANTILES);
+        // The share of rare long work would be rounded to half a percent.
+        boolean coarse = Math.abs(StatUtils.mean(few) / StatUtils.mean(values) - 1) > ONE_TIME
+                && few[QUANTILES - 1] > RARE * StatUtils.mean(values);
+        List<Object> quantiles = Arrays.stream(coarse ? quantiles(MOST_QUANTILES) : few)
+                .<Object>mapToObj(ModelNumbers::text)
+                .toList();
         return new CandidateFit("empirical", Map.of("empirical", quantiles), 0, Double.NaN, Double.NaN);
+    }
+
+    private double[] quantiles(int number) {
+        return IntStream.range(0, number)
+                .mapToDouble(i -> values[(int) ((i + 0.5) / number * values.length)])
+                .toArray();
     }
 
     private double meanLog() {

@@ -2,6 +2,7 @@ package dev.drydock.live.calibration;
 
 import dev.drydock.record.LiveRecord.Sampled;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
@@ -26,6 +27,9 @@ final class WorkRatios {
     /** A time that is this many times longer or shorter than any expected one met a fault in only one of the runs. */
     private static final double STRAY = 3;
 
+    /** A ratio holds up to this many times the work at which it was measured. Longer work gets no more overhead than that. */
+    private static final double REACH = 3;
+
     /** The same quantile of one server in both runs, all of its simulated ones, and the sizes of its work. */
     private record Pair(double share, double measured, int rank, List<Long> all, List<Long> sizes, boolean faulted) {
         double simulated() {
@@ -34,6 +38,14 @@ final class WorkRatios {
 
         double ratio() {
             return measured / simulated();
+        }
+
+        /** Returns true for long work of the scenario that only the live server drew, as that of a call may. It is no stall. */
+        boolean isOtherWork(double usual, long[] work) {
+            double most = (double) sizes.get(Math.min(rank, sizes.size() - 1)) * ratio();
+            double least = most / usual / ALIKE;
+            return least > (double) sizes.getLast()
+                    && Arrays.stream(work).anyMatch(each -> least <= each && each <= ALIKE * most);
         }
 
         /** Faults hit other numbers of requests in the two runs, so ranks do not match, but sizes do. */
@@ -90,12 +102,14 @@ final class WorkRatios {
                 .toList();
         double usual = alike.stream().mapToDouble(Pair::measured).sum()
                 / alike.stream().mapToDouble(Pair::simulated).sum();
+        long[] work = service.work().orElseThrow().quantiles();
         List<Ratio> kept = pairs.stream()
+                .filter(pair -> !pair.isOtherWork(usual, work))
                 .sorted(Comparator.comparingDouble(Pair::share))
                 .map(pair -> pair.near(usual))
                 .filter(each -> apart(each.value(), usual) < STRAY || (each.value() > usual && !each.faulted()))
                 .toList();
-        return bySize(kept, service.work().orElseThrow().quantiles());
+        return bySize(kept, work);
     }
 
     /**
@@ -123,6 +137,10 @@ final class WorkRatios {
         IntStream.range(0, ordered.length).filter(wasTimed.negate()).forEach(i -> {
             List<Ratio> alike = timed.get(nearest(timed, workAt.applyAsLong(i)));
             ordered[i] = alike.get(alike.size() / 2).value();
+        });
+        Arrays.setAll(ordered, i -> {
+            double reach = REACH * (double) nearest(timed, workAt.applyAsLong(i));
+            return 1 + (ordered[i] - 1) * Math.min(1, reach / (double) Math.max(1, workAt.applyAsLong(i)));
         });
         return ordered;
     }

@@ -189,4 +189,16 @@ class FitTest {
         assertThat(text).endsWith("ms");
         return Double.parseDouble(text.substring(0, text.length() - 2));
     }
+
+    @Test
+    void rareLongDurationsKeepTheirShare() {
+        double[] values = new double[PooledDurations.VALUES];
+        Arrays.setAll(values, i -> i < 0.988 * values.length ? 1e6 : 1e9);
+
+        Map<?, ?> written = (Map<?, ?>) Fit.of(values, values.length).chosen().value();
+
+        List<?> quantiles = (List<?>) written.get("empirical");
+        assertThat(Collections.frequency(quantiles, quantiles.getLast()) / (double) quantiles.size())
+                .isEqualTo(0.012);
+    }
 }

@@ -231,7 +231,38 @@ class CalibrateTruthTest {
 
     @Test
     @Tag("simulation")
-    void rareWorkStaysInTheModelIfTheRunNeverDrewIt() throws Exception {
+    void rareWorkKeepsItsSizeWhicheverRunDrewIt() throws Exception {
+        String work = "{ bimodal: { short: %s, long: %s, share: 2%% } }";
+        String truth = "services: { api: { work: " + work.formatted("400us", "500.2ms") + " } }";
+        for (String servers : List.of("speed: 1", "drift: [{ at: 4s, speed: 0.99 }]")) {
+            for (int run = 0; run < 8; run++) {
+                String text =
+                        SERVICE.formatted("{ poisson: 4/s }", work.formatted("200us", "500ms"), servers, "random");
+                LiveFiles live = PretendedLiveRun.write(
+                        file("scenario", HEAD + text + "seed: " + run / 2),
+                        file("truth", truth),
+                        folder.resolve("live" + ++runs),
+                        run % 2);
+                Path model = folder.resolve("model" + runs + ".yaml");
+                drydock("calibrate", live.folder().path(), "--out", model);
+
+                List<Double> longs = Pattern.compile("([\\d.]+)ms")
+                        .matcher(Files.readString(model).replaceFirst("(?s).*? work: (.*?)\\n.*", "$1"))
+                        .results()
+                        .map(each -> Double.valueOf(each.group(1)))
+                        .filter(millis -> millis > 400)
+                        .toList();
+                assertThat(longs).as("%s, run %d", servers, run).isNotEmpty().allMatch(millis -> millis < 510);
+                assertThat(servers.startsWith("speed") || longs.size() == 4)
+                        .as("%d of 200 quantiles in run %d", longs.size(), run)
+                        .isTrue();
+            }
+        }
+    }
+
+    @Test
+    @Tag("simulation")
+    void aStallDoesNotStretchWorkThatWasNeverDrawn() throws Exception {
         String work = "{ bimodal: { short: 5ms, long: 200ms, share: 1% } }";
         String text = HEAD + SERVICE.formatted("{ poisson: 4/s }", work, "speed: 1", "random");
         String stalls = "services: { api: { work: { bimodal: { short: 5ms, long: 9ms, share: 15% } } } }";
