@@ -36,6 +36,9 @@ public final class Steps {
     /** Pays for a middle and a direction that the values themselves have chosen. */
     private static final int CHOSEN_MIDDLE = 10;
 
+    /** The share of a step that the sharpest change must show by itself. Beside an excursion, an unchanged value can rank as high. */
+    private static final double LEAST_SHARE = 0.25;
+
     private Steps() {}
 
     /**
@@ -74,8 +77,11 @@ public final class Steps {
             window.extend();
             OptionalInt at = window.bestSplit(least);
             if (at.isPresent() && isStep(logs, window.from(), at.getAsInt(), until, least)) {
-                withdrawLast(values, found, until - 1, margin);
-                found.add(between(values, window.from(), at.getAsInt(), until));
+                Step next = between(values, window.from(), at.getAsInt(), until);
+                // A step in the same direction replaces one that was placed too early.
+                boolean alike = !found.isEmpty() && found.getLast().change() * next.change() > 0;
+                withdrawLast(values, found, alike ? next.at() : until - 1, margin);
+                found.add(next);
                 window.startAt(at.getAsInt());
             }
         }
@@ -144,7 +150,8 @@ public final class Steps {
         }
         int sharpest = border;
         for (int at = from + SHORTEST; at + SHORTEST <= until; at++) {
-            sharpest = rise(logs, at, levels) > rise(logs, sharpest, levels) ? at : sharpest;
+            boolean moves = share(logs[at], levels) - share(logs[at - 1], levels) > LEAST_SHARE;
+            sharpest = moves && rise(logs, at, levels) > rise(logs, sharpest, levels) ? at : sharpest;
         }
         return sharpest;
     }
@@ -153,10 +160,13 @@ public final class Steps {
     private static double rise(double[] logs, int at, Step levels) {
         double sum = 0;
         for (int i = at - SHORTEST; i < at + SHORTEST; i++) {
-            double share = Math.clamp((logs[i] - levels.before) / (levels.after - levels.before), 0, 1);
-            sum += i < at ? -share : share;
+            sum += (i < at ? -1 : 1) * share(logs[i], levels);
         }
         return sum;
+    }
+
+    private static double share(double log, Step levels) {
+        return Math.clamp((log - levels.before) / (levels.after - levels.before), 0, 1);
     }
 
     /** Returns the median distance between neighbours. */
@@ -189,20 +199,29 @@ public final class Steps {
         return level.length <= 3 * SHORTEST && StatUtils.max(level) > (1 + 3 * margin) * StatUtils.min(level);
     }
 
+    /** Returns true if the last values of a level are below an earlier run of values, by more than the margin and the noise. */
+    private static boolean endsLower(double[] logs, double least) {
+        int last = logs.length - SHORTEST;
+        double high = StatUtils.max(logs, last, SHORTEST) + Math.max(least, QUIET * usualMove(logs, 0, logs.length));
+        return IntStream.range(0, last).anyMatch(at -> StatUtils.min(logs, at, SHORTEST) > high);
+    }
+
     /**
-     * Returns true if the last values of a level are above as many earlier ones, or below an earlier run, by more than the margin and
-     * the noise. Single high values are common, but low ones show the level between excursions.
+     * Returns true if the last values of a level are all above its usual value, most by more than the margin. Where excursions have
+     * raised that value, the lowest ones show the level, but noise must then be allowed for.
      */
+    private static boolean endsHigher(double[] logs, double least) {
+        int last = logs.length - SHORTEST;
+        double low = StatUtils.min(logs, last, SHORTEST);
+        double usual = median(logs, 0, last);
+        double lowest = Arrays.stream(logs).sorted().toArray()[SHORTEST - 1];
+        return (low > usual && median(logs, last, logs.length) - usual > least)
+                || low - lowest > Math.max(least, QUIET * usualMove(logs, 0, logs.length) / 2);
+    }
+
     private static boolean endsApart(double[] level, double margin) {
         double[] logs = Arrays.stream(level).map(FastMath::log).toArray();
-        double noise = QUIET * usualMove(logs, 0, logs.length);
-        double least = FastMath.log1p(margin);
-        int last = logs.length - SHORTEST;
-        double lowest = Arrays.stream(logs).sorted().toArray()[SHORTEST - 1];
-        double high = StatUtils.max(logs, last, SHORTEST);
-        return StatUtils.min(logs, last, SHORTEST) - lowest > Math.max(least, noise / 2)
-                || IntStream.range(0, last)
-                        .anyMatch(at -> StatUtils.min(logs, at, SHORTEST) - high > Math.max(least, noise));
+        return endsHigher(logs, FastMath.log1p(margin)) || endsLower(logs, FastMath.log1p(margin));
     }
 
     /** Returns true if the value at an end is far beyond a part of its level, or beyond it together with its neighbour. */

@@ -39,7 +39,9 @@ final class NoisySteps {
     static boolean mayHide(double[] values, List<Step> steps, double margin) {
         Excursions excursions = new Excursions(values, margin);
         return Steps.mayHide(values, steps, margin)
-                || (!excursions.isEmpty() && slowdowns(lasting(excursions.levelled(), margin)) > slowdowns(steps));
+                || (!excursions.isEmpty()
+                        && (Steps.mayHide(excursions.levelled(), steps, margin)
+                                || slowdowns(lasting(excursions.levelled(), margin)) > slowdowns(steps)));
     }
 
     private static long slowdowns(List<Step> steps) {

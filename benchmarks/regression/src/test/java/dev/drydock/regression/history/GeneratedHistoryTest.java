@@ -659,7 +659,7 @@ class GeneratedHistoryTest {
             levels.addAll(Collections.nCopies(random.nextInt(3, 10), 1.0));
         }
         int step = levels.size();
-        levels.addAll(Collections.nCopies(random.nextInt(Steps.SHORTEST, 12), random.nextDouble(1.06, 1.2)));
+        levels.addAll(Collections.nCopies(random.nextInt(Steps.SHORTEST, 30), random.nextDouble(1.06, 1.2)));
         double[] times = levels.stream()
                 .mapToDouble(level -> level * random.nextDouble(0.995, 1.005))
                 .toArray();
@@ -669,5 +669,27 @@ class GeneratedHistoryTest {
                 .filteredOn(each -> each.change() > 0)
                 .map(Step::at)
                 .containsExactly(step);
+    }
+
+    /** Reverted regressions that are close together may be listed, but only at their own borders. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void onlyABuildThatChangedIsBlamed(int seed) {
+        random = new Random(seed);
+        for (int run = 0; run < 20; run++) {
+            List<Double> levels = new ArrayList<>(Collections.nCopies(random.nextInt(5, 20), 1.0));
+            for (double factor : new double[] {2, 1.5}) {
+                levels.addAll(Collections.nCopies(random.nextInt(1, Steps.SHORTEST), factor));
+                levels.addAll(Collections.nCopies(random.nextInt(1, 8), 1.0));
+            }
+            levels.addAll(Collections.nCopies(random.nextInt(Steps.SHORTEST, 30), random.nextDouble(1.05, 1.2)));
+            double[] times = levels.stream()
+                    .mapToDouble(level -> level * random.nextDouble(0.995, 1.005))
+                    .toArray();
+
+            assertThat(NoisySteps.ofTimes(times, MARGIN))
+                    .as("%s", levels)
+                    .allMatch(step -> (levels.get(step.at()) - levels.get(step.at() - 1)) * step.change() > 0);
+        }
     }
 }
