@@ -2,6 +2,7 @@ package dev.drydock.regression.build;
 
 import dev.drydock.protocol.EnvironmentException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +29,10 @@ public record BuildOptions(
         Consumer<String> notes) {
     public BuildOptions {
         plugins = List.copyOf(plugins);
+    }
+
+    boolean lacksPlugin() {
+        return plugins.stream().map(folder::resolve).anyMatch(Files::notExists);
     }
 
     /** Warns if a jar of the new build may lack the latest changes. */

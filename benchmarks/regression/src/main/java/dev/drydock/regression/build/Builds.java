@@ -70,6 +70,17 @@ public final class Builds {
         }
     }
 
+    /** Runs the user's build if a plug-in is missing, because scenarios cannot be checked without it. */
+    public void makePlugins() {
+        try {
+            if (options.command().isPresent() && options.lacksPlugin()) {
+                project().current();
+            }
+        } catch (IOException e) {
+            throw cannotKeep(e);
+        }
+    }
+
     /**
      * Returns the build for scenarios that are measured beside a build with JMH benchmarks. Unless that contains Drydock, the options
      * that name it say nothing about the scenarios.

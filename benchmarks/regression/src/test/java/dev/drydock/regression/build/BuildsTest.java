@@ -560,6 +560,31 @@ class BuildsTest {
     }
 
     @Test
+    void aMissingPluginIsBuiltEvenIfItsCommitIsCached() throws Exception {
+        Repository.jar(file("app.jar"), "app", ClassPath.DRYDOCK);
+        repository.commit("one");
+        Files.writeString(file(".gitignore"), "plugin.jar");
+        repository.commitAll("ignoring");
+        Builds builds = new Builds(
+                new BuildOptions(
+                        repository.folder(),
+                        Optional.empty(),
+                        Optional.of("cp bench.jar plugin.jar"),
+                        true,
+                        List.of(Path.of("plugin.jar")),
+                        note -> {}),
+                new BuildHost(place.resolve("kept"), Optional.empty(), List.of(file("app.jar")), "", Optional.empty()));
+        for (int time = 0; time < 2; time++) {
+            Files.deleteIfExists(file("plugin.jar"));
+
+            builds.makePlugins();
+
+            assertThat(file("plugin.jar")).exists();
+            builds.baseline("HEAD");
+        }
+    }
+
+    @Test
     void otherOptionsLeaveThePluginsAsTheyAre() throws Exception {
         Repository.jar(file("app.jar"), "app", ClassPath.DRYDOCK);
         for (String name : List.of("methods", "first", "second", "old")) {

@@ -290,12 +290,14 @@ public final class BenchCommand implements Callable<Integer> {
         command.add("--accept");
         PrintWriter err = spec.commandLine().getErr();
         try (Interruption interruption = new Interruption(err, "Stopped; no counts were written.")) {
+            builds(true).makePlugins();
             BenchCountsText text = new BenchCountsText(spec.commandLine().getOut(), err, command);
             return interruption.exitStatus(new BenchCounts(counts, accept, flags, scenario, this::builds, text).run());
         }
     }
 
     private BenchSubject scenarios() {
+        builds(true).makePlugins();
         List<MeasuredScenario> measured = new ArrayList<>();
         for (String word : patterns) {
             if (!ScenarioBenchmarks.isScenario(word)) {

@@ -264,8 +264,8 @@ final class BenchCounts {
                 if (each.isScenario()) {
                     String name = each.benchmark().name();
                     if (ScenarioBenchmarks.exists(name)) {
-                        scenarios.add(ScenarioBenchmarks.of(
-                                name, scenario.with(each.benchmark().params())));
+                        scenarios.add(
+                                measured(name, scenario.with(each.benchmark().params())));
                     } else {
                         add(new CountFinding.Gone(each.benchmark(), each.counts()));
                     }
@@ -275,13 +275,18 @@ final class BenchCounts {
         for (String word : flags.patterns()) {
             if (ScenarioBenchmarks.isScenario(word)) {
                 Map<String, String> keys = selection.spelling(word, scenario.changedKeys());
-                scenarios.add(ScenarioBenchmarks.of(
+                scenarios.add(measured(
                         selection.spelling(word),
                         keys.equals(scenario.changedKeys()) ? scenario : scenario.with(keys)));
-                ScenarioBenchmarks.unusedPlugins(word, scenario).ifPresent(text::note);
             }
         }
         return scenarios;
+    }
+
+    private MeasuredScenario measured(String name, ScenarioOptions options) {
+        MeasuredScenario measured = ScenarioBenchmarks.of(name, options);
+        ScenarioBenchmarks.unusedPlugins(name, options).ifPresent(text::note);
+        return measured;
     }
 
     private void measureScenarios(
