@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.apache.commons.math3.stat.StatUtils;
 
 /**
  * Fits the keys of a scenario that describe disks, processors, network and services to the measurements of a live run.
@@ -33,6 +34,9 @@ public final class Calibration {
 
     /** The share of that quantile which some measured work must reach. */
     private static final double NEARLY = 0.9;
+
+    /** With a larger standard error of the mean, the scenario knows the shape of its work better than the sample. */
+    private static final double LARGEST_ERROR = 0.05;
 
     /** Share of timeouts that gets a warning. Without its longest 1 %, exponential work is about 5 % shorter. */
     private static final double MANY_TIMEOUTS = 0.01;
@@ -317,7 +321,7 @@ public final class Calibration {
                                 .toList(),
                         Kind.WORK)
                 .filter(times -> times.count() >= Math.max(FEWEST, REPRESENTATIVE * (double) all))
-                .filter(times -> reachesTail(times, service));
+                .filter(times -> represents(times, service));
         double[] ratios = WorkRatios.of(paired, service);
         long count = steady.map(PooledDurations::count)
                 .orElse(paired.stream().mapToLong(Sampled::count).sum()
@@ -353,10 +357,12 @@ public final class Calibration {
         }
     }
 
-    /** Returns true if the times include some of the scenario's longest work, which a short run may never draw. */
-    private static boolean reachesTail(PooledDurations times, Service service) {
+    /** Returns true if the times can replace the scenario's work. A short run draws its longest too rarely or too often. */
+    private static boolean represents(PooledDurations times, Service service) {
         long[] work = service.work().orElseThrow().quantiles();
-        return times.quantile(1) >= NEARLY * (double) work[(int) (RELIABLE * work.length)];
+        double error = Math.sqrt(StatUtils.variance(times.values()) / (double) times.count());
+        return times.quantile(1) >= NEARLY * (double) work[(int) (RELIABLE * work.length)]
+                && error <= LARGEST_ERROR * StatUtils.mean(times.values());
     }
 
     private void service(Service service) {

@@ -252,10 +252,7 @@ class CalibrateTruthTest {
                         .map(each -> Double.valueOf(each.group(1)))
                         .filter(millis -> millis > 400)
                         .toList();
-                assertThat(longs).as("%s, run %d", servers, run).isNotEmpty().allMatch(millis -> millis < 510);
-                assertThat(servers.startsWith("speed") || longs.size() == 4)
-                        .as("%d of 200 quantiles in run %d", longs.size(), run)
-                        .isTrue();
+                assertThat(longs).as("%s, run %d", servers, run).hasSize(4).allMatch(millis -> millis < 510);
             }
         }
     }
