@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.DoublePredicate;
+import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import org.apache.commons.math3.distribution.HypergeometricDistribution;
 import org.apache.commons.math3.stat.StatUtils;
@@ -91,11 +92,25 @@ public final class Steps {
             int until = i + 1 < found.size() ? found.get(i + 1).at() : logs.length;
             Step settled =
                     between(values, from, nearest(logs, from, found.get(i).at(), until), until);
-            if (confirms(settled, found.get(i), margin)) {
-                found.set(i, settled);
-            }
+            Step step = confirms(settled, found.get(i), margin) ? settled : found.get(i);
+            found.set(i, atItsMove(values, logs, from, step, until));
         }
         return found;
+    }
+
+    /**
+     * Moves a step from a value that hardly changed to a nearby one that clearly did. A short level is padded with values of its
+     * neighbour to reach {@link #SHORTEST}.
+     */
+    private static Step atItsMove(double[] values, double[] logs, int from, Step step, int until) {
+        double size = FastMath.log1p(step.change());
+        IntToDoubleFunction share = at -> (logs[at] - logs[at - 1]) / size;
+        int best = IntStream.range(Math.max(from + 1, step.at - SHORTEST), Math.min(until, step.at + SHORTEST))
+                .reduce(step.at, (one, other) -> share.applyAsDouble(other) > share.applyAsDouble(one) ? other : one);
+        double move = share.applyAsDouble(best) * Math.abs(size);
+        boolean misplaced = share.applyAsDouble(step.at) < LEAST_SHARE * Math.min(1, share.applyAsDouble(best))
+                && move > QUIET * usualMove(logs, from, until);
+        return misplaced ? new Step(best, values[best - 1], values[best]) : step;
     }
 
     /** Returns the step at an index, from the values between two others. */

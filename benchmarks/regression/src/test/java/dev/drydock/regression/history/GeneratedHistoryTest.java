@@ -671,20 +671,21 @@ class GeneratedHistoryTest {
                 .containsExactly(step);
     }
 
-    /** Reverted regressions that are close together may be listed, but only at their own borders. */
+    /** Reverted changes may be listed, but only at their own borders. */
     @ParameterizedTest
     @MethodSource("seeds")
     void onlyABuildThatChangedIsBlamed(int seed) {
         random = new Random(seed);
         for (int run = 0; run < 20; run++) {
             List<Double> levels = new ArrayList<>(Collections.nCopies(random.nextInt(5, 20), 1.0));
-            for (double factor : new double[] {2, 1.5}) {
+            for (double factor : run % 2 == 0 ? new double[] {2, 1.5} : new double[] {0.8}) {
                 levels.addAll(Collections.nCopies(random.nextInt(1, Steps.SHORTEST), factor));
                 levels.addAll(Collections.nCopies(random.nextInt(1, 8), 1.0));
             }
-            levels.addAll(Collections.nCopies(random.nextInt(Steps.SHORTEST, 30), random.nextDouble(1.05, 1.2)));
+            levels.addAll(Collections.nCopies(
+                    random.nextInt(Steps.SHORTEST, 30), run % 4 < 2 ? random.nextDouble(1.05, 1.2) : 1));
             double[] times = levels.stream()
-                    .mapToDouble(level -> level * random.nextDouble(0.995, 1.005))
+                    .mapToDouble(level -> level * (1 + 0.002 * random.nextGaussian()))
                     .toArray();
 
             assertThat(NoisySteps.ofTimes(times, MARGIN))
