@@ -2,7 +2,6 @@ package dev.drydock.regression.build;
 
 import dev.drydock.protocol.EnvironmentException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -31,8 +30,9 @@ public record BuildOptions(
         plugins = List.copyOf(plugins);
     }
 
-    boolean lacksPlugin() {
-        return plugins.stream().map(folder::resolve).anyMatch(Files::notExists);
+    /** Returns true if the user's command may create plug-ins, which are then needed in their places. */
+    boolean buildsPlugins() {
+        return command.isPresent() && !plugins.isEmpty();
     }
 
     /** Warns if a jar of the new build may lack the latest changes. */

@@ -29,6 +29,11 @@ public final class Builds {
     /** True once the baseline is a commit. The question is then about the working tree, and Drydock can build it. */
     private boolean againstCommit;
 
+    /** What {@link #makePlugins} has built, and the baseline's jar from before that. */
+    private Optional<Built> made = Optional.empty();
+
+    private Optional<Built> oldFile = Optional.empty();
+
     /**
      * Creates a provider for the options of one command.
      *
@@ -53,7 +58,7 @@ public final class Builds {
     public Build current() {
         try {
             if (options.command().isPresent()) {
-                Built built = project().current();
+                Built built = made.isPresent() ? made.get() : project().current();
                 return finished(
                         options.jar().isPresent()
                                 ? unlessLeftOver(built, options.jar().get())
@@ -70,12 +75,21 @@ public final class Builds {
         }
     }
 
-    /** Runs the user's build if a plug-in is missing, because scenarios cannot be checked without it. */
-    public void makePlugins() {
+    /**
+     * Runs the user's build now if there are plug-ins, because scenarios are checked with them and both builds may share one.
+     *
+     * @param against value of {@code --against}, which may name a jar that the build replaces
+     */
+    public void makePlugins(Optional<String> against) {
+        if (!options.buildsPlugins()) {
+            return;
+        }
         try {
-            if (options.command().isPresent() && options.lacksPlugin()) {
-                project().current();
+            Optional<Path> file = against.map(this::path).filter(Files::exists);
+            if (file.isPresent() && kindOf(file.get(), against.get()) == BaselineKind.JAR) {
+                oldFile = Optional.of(ofFile(against.get(), "--against"));
             }
+            made = Optional.of(project().current());
         } catch (IOException e) {
             throw cannotKeep(e);
         }
@@ -159,15 +173,17 @@ public final class Builds {
                 || (!otherCommit && result.newFiles().equals(files));
     }
 
-    private Baseline ofContent(Path file, String words) throws IOException {
-        BaselineKind kind;
+    private static BaselineKind kindOf(Path file, String words) {
         try {
-            kind = Files.isDirectory(file) ? BaselineKind.JAR : BaselineKind.of(file);
+            return Files.isDirectory(file) ? BaselineKind.JAR : BaselineKind.of(file);
         } catch (IOException e) {
             throw new InputException("Cannot read --against " + words + ": " + Reason.of(e));
         }
-        return switch (kind) {
-            case JAR -> Baseline.of(finished(ofFile(words, "--against")));
+    }
+
+    private Baseline ofContent(Path file, String words) throws IOException {
+        return switch (kindOf(file, words)) {
+            case JAR -> Baseline.of(finished(oldFile.isPresent() ? oldFile.get() : ofFile(words, "--against")));
             case RESULTS -> new Baseline(words, Optional.empty(), SavedBaseline.read(file, words, options.notes()));
             case JMH_JSON ->
                 throw new InputException(

@@ -52,7 +52,7 @@ final class ProjectBuilds {
         Optional<Checkout> checkout = project.checkout();
         Optional<String> head = checkout.isPresent() ? checkout.get().commit("HEAD") : Optional.empty();
         boolean changed = checkout.isPresent() && checkout.get().hasChanges();
-        if (head.isPresent() && !changed && !checkout.get().hasNewInputs() && !options.lacksPlugin()) {
+        if (head.isPresent() && !changed && !checkout.get().hasNewInputs() && !options.buildsPlugins()) {
             Optional<Kept> known = kept.ofCommit(key(head.get()));
             if (known.isPresent()) {
                 return new Built(checkout.get().shortName(head.get()), known.get());

@@ -560,7 +560,7 @@ class BuildsTest {
     }
 
     @Test
-    void aMissingPluginIsBuiltEvenIfItsCommitIsCached() throws Exception {
+    void aPluginIsBuiltFirstAndOnceEvenIfItsCommitIsCached() throws Exception {
         Repository.jar(file("app.jar"), "app", ClassPath.DRYDOCK);
         repository.commit("one");
         Files.writeString(file(".gitignore"), "plugin.jar");
@@ -577,11 +577,19 @@ class BuildsTest {
         for (int time = 0; time < 2; time++) {
             Files.deleteIfExists(file("plugin.jar"));
 
-            builds.makePlugins();
+            builds.makePlugins(Optional.empty());
 
             assertThat(file("plugin.jar")).exists();
             builds.baseline("HEAD");
         }
+
+        Repository.jar(file("plugin.jar"), "stale");
+        builds.makePlugins(Optional.of("plugin.jar"));
+        assertThat(versions(builds.baseline("plugin.jar").build().orElseThrow()))
+                .containsExactly("app", "stale");
+        Files.delete(file("plugin.jar"));
+        assertThat(versions(builds.current())).containsExactly("app", "one");
+        assertThat(file("plugin.jar")).doesNotExist();
     }
 
     @Test

@@ -11,6 +11,7 @@ import dev.drydock.regression.Build;
 import dev.drydock.regression.build.BuildOptions;
 import dev.drydock.regression.build.Builds;
 import dev.drydock.regression.build.SeveralJarsException;
+import dev.drydock.regression.comparison.TimeBudget;
 import dev.drydock.regression.scenario.MeasuredScenario;
 import dev.drydock.regression.turns.BenchmarkJava;
 import dev.drydock.regression.turns.JmhRun;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -207,12 +209,15 @@ public final class BenchCommand implements Callable<Integer> {
                     built, BenchmarkJava.ofProject(List.of(built), OptionalInt.empty(), this::note), flags.words());
         }
         flags.check();
+        TimeBudget budget = answers.startBudget();
+        Builds builds = builds(isScenario);
+        builds.makePlugins(Optional.ofNullable(against));
         BenchSubject subject = isScenario ? scenarios() : new BenchSuites(flags, this::note);
         return Interruption.during(
                 spec,
                 "Stopped before anything was measured.",
                 interruption -> new BenchSession(spec.commandLine(), flags, options, answers)
-                        .compare(subject, builds(isScenario), against, interruption));
+                        .compare(subject, builds, against, budget, interruption));
     }
 
     private int showHistory() {
@@ -290,14 +295,15 @@ public final class BenchCommand implements Callable<Integer> {
         command.add("--accept");
         PrintWriter err = spec.commandLine().getErr();
         try (Interruption interruption = new Interruption(err, "Stopped; no counts were written.")) {
-            builds(true).makePlugins();
+            Builds ofScenarios = builds(true);
+            ofScenarios.makePlugins(Optional.empty());
+            Function<Boolean, Builds> builds = scenarios -> scenarios ? ofScenarios : builds(false);
             BenchCountsText text = new BenchCountsText(spec.commandLine().getOut(), err, command);
-            return interruption.exitStatus(new BenchCounts(counts, accept, flags, scenario, this::builds, text).run());
+            return interruption.exitStatus(new BenchCounts(counts, accept, flags, scenario, builds, text).run());
         }
     }
 
     private BenchSubject scenarios() {
-        builds(true).makePlugins();
         List<MeasuredScenario> measured = new ArrayList<>();
         for (String word : patterns) {
             if (!ScenarioBenchmarks.isScenario(word)) {

@@ -62,8 +62,8 @@ final class BenchSession {
      * @param against the value of {@code --against}
      * @return the exit status, ignoring any signal
      */
-    int compare(BenchSubject subject, Builds builds, String against, Interruption interruption) throws IOException {
-        TimeBudget budget = answers.startBudget();
+    int compare(BenchSubject subject, Builds builds, String against, TimeBudget budget, Interruption interruption)
+            throws IOException {
         DecisionRule rule = rule();
         warn();
         Optional<ResultFile> file = answers.file();
