@@ -6,6 +6,7 @@ import dev.drydock.record.LiveRecord;
 import dev.drydock.record.LiveRecord.Kind;
 import dev.drydock.record.LiveRecord.Sampled;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -361,7 +362,12 @@ public final class Calibration {
     private static boolean represents(PooledDurations times, Service service) {
         long[] work = service.work().orElseThrow().quantiles();
         double error = Math.sqrt(StatUtils.variance(times.values()) / (double) times.count());
-        return times.quantile(1) >= NEARLY * (double) work[(int) (RELIABLE * work.length)]
+        double longest = times.quantile(1);
+        double unseen = Arrays.stream(work)
+                .mapToDouble(each -> Math.max(0, each - longest))
+                .sum();
+        return longest >= NEARLY * (double) work[(int) (RELIABLE * work.length)]
+                && unseen <= LARGEST_ERROR * (double) Arrays.stream(work).sum()
                 && error <= LARGEST_ERROR * StatUtils.mean(times.values());
     }
 

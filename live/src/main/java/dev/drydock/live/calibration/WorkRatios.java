@@ -4,6 +4,7 @@ import dev.drydock.record.LiveRecord.Sampled;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -40,18 +41,27 @@ final class WorkRatios {
             return measured / simulated();
         }
 
+        boolean hasSeveralSpeeds() {
+            DoubleSummaryStatistics speeds = IntStream.range(1, Math.min(all.size(), sizes.size()))
+                    .filter(i -> all.get(i) > 0)
+                    .mapToDouble(i -> (double) sizes.get(i) / (double) all.get(i))
+                    .summaryStatistics();
+            return speeds.getMax() > ALIKE * speeds.getMin();
+        }
+
         /** Returns true for long work of the scenario that only the live server drew, as that of a call may. It is no stall. */
         boolean isOtherWork(double usual, long[] work) {
             double most = (double) sizes.get(Math.min(rank, sizes.size() - 1)) * ratio();
             double least = most / usual / ALIKE;
-            return least > (double) sizes.getLast()
+            return ratio() >= STRAY * usual
+                    && least > (double) sizes.getLast()
                     && Arrays.stream(work).anyMatch(each -> least <= each && each <= ALIKE * most);
         }
 
-        /** Faults hit other numbers of requests in the two runs, so ranks do not match, but sizes do. */
+        /** Faults and other speeds hit other numbers of requests in the two runs, so ranks do not match, but sizes do. */
         Ratio near(double usual) {
             int best = rank;
-            boolean mismatched = faulted || apart(ratio(), usual) >= STRAY;
+            boolean mismatched = faulted || apart(ratio(), usual) >= (hasSeveralSpeeds() ? ALIKE : STRAY);
             for (int i = 0; mismatched && i < all.size(); i++) {
                 if (apart(measured / (double) all.get(i), usual) < apart(measured / (double) all.get(best), usual)) {
                     best = i;

@@ -259,6 +259,28 @@ class CalibrateTruthTest {
 
     @Test
     @Tag("simulation")
+    void aClosedLoopDoesNotTurnSpeedsIntoWork() throws Exception {
+        String closed = "{ closed: { clients: 1 } }";
+        String drift = "drift: [{ at: 2500ms, speed: 1 }, { at: 2501ms, speed: 0.4 }]";
+        for (String text : List.of(
+                SERVICE.formatted(closed, "10ms", "speed: 1", "random")
+                        + "sweep: { services.api.servers.speed: [1, 2.5] }",
+                SERVICE.formatted(closed, "10ms", drift, "random"))) {
+            LiveFiles live = PretendedLiveRun.write(
+                    file("scenario", HEAD + text),
+                    file("truth", "services: { api: { balancer: { latency: 6ms } } }"),
+                    folder.resolve("live" + ++runs),
+                    0);
+            Path model = folder.resolve("model" + runs + ".yaml");
+
+            drydock("calibrate", live.folder().path(), "--out", model);
+
+            assertThat(model).content().as(text).containsPattern("work: 10(\\.0\\d)?ms");
+        }
+    }
+
+    @Test
+    @Tag("simulation")
     void aStallDoesNotStretchWorkThatWasNeverDrawn() throws Exception {
         String work = "{ bimodal: { short: 5ms, long: 200ms, share: 1% } }";
         String text = HEAD + SERVICE.formatted("{ poisson: 4/s }", work, "speed: 1", "random");
