@@ -40,6 +40,9 @@ public final class Steps {
     /** The share of a step that the sharpest change must show by itself. Beside an excursion, an unchanged value can rank as high. */
     private static final double LEAST_SHARE = 0.25;
 
+    /** Number of values on each side that give a moved step its size. One may be an outlier. */
+    private static final int BESIDE = 3;
+
     private Steps() {}
 
     /**
@@ -110,7 +113,11 @@ public final class Steps {
         double move = share.applyAsDouble(best) * Math.abs(size);
         boolean misplaced = share.applyAsDouble(step.at) < LEAST_SHARE * Math.min(1, share.applyAsDouble(best))
                 && move > QUIET * usualMove(logs, from, until);
-        return misplaced ? new Step(best, values[best - 1], values[best]) : step;
+        if (!misplaced) {
+            return step;
+        }
+        Step near = between(values, Math.max(from, best - BESIDE), best, Math.min(until, best + BESIDE));
+        return near.change() / step.change() > LEAST_SHARE ? near : new Step(best, values[best - 1], values[best]);
     }
 
     /** Returns the step at an index, from the values between two others. */
@@ -249,9 +256,9 @@ public final class Steps {
 
     /** Returns the probability of such a difference by chance. Few values need a t-test, which sees how far apart they are. */
     private static double chance(double[] left, double[] right) {
-        double byRanks = RankSum.pValue(left, right);
+        double robust = Math.min(RankSum.pValue(left, right), bySides(left, right));
         boolean apart = StatUtils.min(left) > StatUtils.max(right) || StatUtils.max(left) < StatUtils.min(right);
-        return Math.min(byRanks, apart ? new TTest().homoscedasticTTest(left, right) : bySides(left, right));
+        return apart ? Math.min(robust, new TTest().homoscedasticTTest(left, right)) : robust;
     }
 
     /**

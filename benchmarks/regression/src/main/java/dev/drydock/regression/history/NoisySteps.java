@@ -42,11 +42,16 @@ final class NoisySteps {
     static boolean mayHide(double[] values, List<Step> steps, double margin) {
         Excursions excursions = new Excursions(values, margin);
         return Steps.mayHide(values, steps, margin)
-                || steps.stream()
-                        .anyMatch(step -> (values[step.at()] / values[step.at() - 1] - 1) / step.change() < SHOWN)
+                || steps.stream().anyMatch(step -> isFaint(step, values, margin))
                 || (!excursions.isEmpty()
                         && (Steps.mayHide(excursions.levelled(), steps, margin)
                                 || slowdowns(lasting(excursions.levelled(), margin)) > slowdowns(steps)));
+    }
+
+    /** Returns true if a step has shrunk below the margin since it was found, or its first value hardly shows it. */
+    private static boolean isFaint(Step step, double[] values, double margin) {
+        return Math.abs(FastMath.log1p(step.change())) < FastMath.log1p(margin)
+                || (values[step.at()] / values[step.at() - 1] - 1) / step.change() < SHOWN;
     }
 
     private static long slowdowns(List<Step> steps) {

@@ -693,4 +693,19 @@ class GeneratedHistoryTest {
                     .allMatch(step -> (levels.get(step.at()) - levels.get(step.at() - 1)) * step.change() > 0);
         }
     }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aPeakAtTheStartOfAnEarlyStepDoesNotHideIt(int seed) {
+        random = new Random(seed);
+        int from = random.nextInt(Steps.SHORTEST, 9);
+        int until = from + random.nextInt(1, 4);
+        double[] times = IntStream.range(0, random.nextInt(25, 60))
+                .mapToDouble(at -> random.nextDouble(0.99, 1.01) * (at < from ? 1 : at < until ? 2 : 1.05))
+                .toArray();
+
+        // The lasting change may have begun anywhere beneath the peak.
+        assertThat(NoisySteps.ofTimes(times, MARGIN))
+                .anyMatch(step -> from <= step.at() && step.at() <= until && step.change() > 0);
+    }
 }
