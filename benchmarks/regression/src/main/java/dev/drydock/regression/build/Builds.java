@@ -29,10 +29,13 @@ public final class Builds {
     /** True once the baseline is a commit. The question is then about the working tree, and Drydock can build it. */
     private boolean againstCommit;
 
-    /** What {@link #makePlugins} has built, and the baseline's jar from before that. */
+    /** What {@link #makePlugins} has built, and the baseline's file from before that. */
     private Optional<Built> made = Optional.empty();
 
-    private Optional<Built> oldFile = Optional.empty();
+    private Optional<OldFile> oldFile = Optional.empty();
+
+    /** The content of {@code --against}: a copy of its jars, or else its results. */
+    private record OldFile(Optional<Built> jars, List<ComparedBenchmark> results) {}
 
     /**
      * Creates a provider for the options of one command.
@@ -78,7 +81,7 @@ public final class Builds {
     /**
      * Runs the user's build now if there are plug-ins, because scenarios are checked with them and both builds may share one.
      *
-     * @param against value of {@code --against}, which may name a jar that the build replaces
+     * @param against value of {@code --against}, which may name a file that the build replaces or deletes
      */
     public void makePlugins(Optional<String> against) {
         if (!options.buildsPlugins()) {
@@ -86,8 +89,8 @@ public final class Builds {
         }
         try {
             Optional<Path> file = against.map(this::path).filter(Files::exists);
-            if (file.isPresent() && kindOf(file.get(), against.get()) == BaselineKind.JAR) {
-                oldFile = Optional.of(ofFile(against.get(), "--against"));
+            if (file.isPresent()) {
+                oldFile = Optional.of(read(file.get(), against.get()));
             }
             made = Optional.of(project().current());
         } catch (IOException e) {
@@ -128,7 +131,7 @@ public final class Builds {
                             .accept("warning: both builds use today's " + shared
                                     + ". To compare its versions, make it the first --plugin."));
             Path file = path(words);
-            if (file == null || !Files.exists(file)) {
+            if (oldFile.isEmpty() && (file == null || !Files.exists(file))) {
                 return Baseline.of(ofCommit(words));
             }
             Optional<Checkout> checkout =
@@ -136,7 +139,10 @@ public final class Builds {
             if (checkout.isPresent() && checkout.get().commit(words).isPresent()) {
                 options.notes().accept("--against " + words + " refers to the file; " + words + "^0 is the commit.");
             }
-            return ofContent(file, words);
+            OldFile old = oldFile.isPresent() ? oldFile.get() : read(file, words);
+            return old.jars().isPresent()
+                    ? Baseline.of(finished(old.jars().get()))
+                    : new Baseline(words, Optional.empty(), old.results());
         } catch (IOException e) {
             throw cannotKeep(e);
         }
@@ -154,7 +160,7 @@ public final class Builds {
         if (named.saved().isEmpty()) {
             return named;
         }
-        boolean saves = saveTo.filter(Files::exists).isPresent() && Files.isSameFile(saveTo.get(), path(named.name()));
+        boolean saves = saveTo.filter(Files::exists).isPresent() && FileTree.isSame(saveTo.get(), path(named.name()));
         String files = new BuildFiles(current).checksum();
         return saved(
                 SavedBaseline.among(named.saved(), result -> saves && isOf(result, current.name(), files), wanted));
@@ -173,18 +179,16 @@ public final class Builds {
                 || (!otherCommit && result.newFiles().equals(files));
     }
 
-    private static BaselineKind kindOf(Path file, String words) {
+    private OldFile read(Path file, String words) throws IOException {
+        BaselineKind kind;
         try {
-            return Files.isDirectory(file) ? BaselineKind.JAR : BaselineKind.of(file);
+            kind = Files.isDirectory(file) ? BaselineKind.JAR : BaselineKind.of(file);
         } catch (IOException e) {
             throw new InputException("Cannot read --against " + words + ": " + Reason.of(e));
         }
-    }
-
-    private Baseline ofContent(Path file, String words) throws IOException {
-        return switch (kindOf(file, words)) {
-            case JAR -> Baseline.of(finished(oldFile.isPresent() ? oldFile.get() : ofFile(words, "--against")));
-            case RESULTS -> new Baseline(words, Optional.empty(), SavedBaseline.read(file, words, options.notes()));
+        return switch (kind) {
+            case JAR -> new OldFile(Optional.of(ofFile(words, "--against")), List.of());
+            case RESULTS -> new OldFile(Optional.empty(), SavedBaseline.read(file, words, options.notes()));
             case JMH_JSON ->
                 throw new InputException(
                         "--against " + words + " contains JMH's own results. Their times cannot be compared"

@@ -569,7 +569,7 @@ class BuildsTest {
                 new BuildOptions(
                         repository.folder(),
                         Optional.empty(),
-                        Optional.of("cp bench.jar plugin.jar"),
+                        Optional.of("rm -f old.jar; cp bench.jar plugin.jar"),
                         true,
                         List.of(Path.of("plugin.jar")),
                         note -> {}),
@@ -583,10 +583,9 @@ class BuildsTest {
             builds.baseline("HEAD");
         }
 
-        Repository.jar(file("plugin.jar"), "stale");
-        builds.makePlugins(Optional.of("plugin.jar"));
-        assertThat(versions(builds.baseline("plugin.jar").build().orElseThrow()))
-                .containsExactly("app", "stale");
+        Repository.jar(file("old.jar"), "stale");
+        builds.makePlugins(Optional.of("old.jar"));
+        assertThat(versions(builds.baseline("old.jar").build().orElseThrow())).containsExactly("app", "stale");
         Files.delete(file("plugin.jar"));
         assertThat(versions(builds.current())).containsExactly("app", "one");
         assertThat(file("plugin.jar")).doesNotExist();

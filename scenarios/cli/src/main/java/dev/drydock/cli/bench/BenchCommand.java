@@ -211,7 +211,9 @@ public final class BenchCommand implements Callable<Integer> {
         flags.check();
         TimeBudget budget = answers.startBudget();
         Builds builds = builds(isScenario);
-        builds.makePlugins(Optional.ofNullable(against));
+        if (against != null) {
+            builds.makePlugins(Optional.of(against));
+        }
         BenchSubject subject = isScenario ? scenarios() : new BenchSuites(flags, this::note);
         return Interruption.during(
                 spec,
