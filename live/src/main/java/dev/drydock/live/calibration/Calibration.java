@@ -30,10 +30,7 @@ public final class Calibration {
     /** Minimum share of the service times that steady servers must have to represent all. */
     private static final double REPRESENTATIVE = 0.25;
 
-    /** The quantile up to which a fit describes the work. */
-    private static final double RELIABLE = 0.995;
-
-    /** The share of that quantile which some measured work must reach. */
+    /** The share of the highest reliable quantile that some measured work must reach. */
     private static final double NEARLY = 0.9;
 
     /** With a larger standard error of the mean, the scenario knows the shape of its work better than the sample. */
@@ -76,6 +73,7 @@ public final class Calibration {
      * @param steady the speed of each process whose service times are just the work at that speed
      * @param timedOut share of the live requests that timed out, in the variant where it is highest
      * @param holdsRequests true if requests can wait in its balancers
+     * @param variants the number that have it; they all draw the same work
      */
     public record Service(
             String name,
@@ -88,7 +86,8 @@ public final class Calibration {
             Set<String> faulted,
             Map<String, Double> steady,
             double timedOut,
-            boolean holdsRequests) {}
+            boolean holdsRequests,
+            int variants) {}
 
     /**
      * One fitted key of a scenario.
@@ -333,7 +332,7 @@ public final class Calibration {
                 count,
                 "service times, scaled to speed 1",
                 FEWEST,
-                () -> steady.map(Fit::of)
+                () -> steady.map(times -> Fit.of(times.values(), Math.max(1, count / service.variants())))
                         .orElseGet(() ->
                                 Fit.of(service.work().orElseThrow(), (own, ratio) -> own * ratio, ratios, count)));
         if (service.timedOut() >= MANY_TIMEOUTS && count >= FEWEST && !isSwept(path)) {
@@ -343,6 +342,10 @@ public final class Calibration {
                             + " successes are timed. Measure again with a longer timeout.",
                     path,
                     100 * service.timedOut()));
+        }
+        if (steady.isEmpty() && count >= FEWEST && !isSwept(path) && WorkRatios.mayMixSpeeds(paired, service)) {
+            missing.add("The fitted " + path + " may be off, because speeds vary, and the live run served other"
+                    + " numbers of requests than its simulation. Measure with open arrivals, or at one speed.");
         }
         if (count < all && !isSwept(path)) {
             missing.add(String.format(
@@ -361,12 +364,12 @@ public final class Calibration {
     /** Returns true if the times can replace the scenario's work. A short run draws its longest too rarely or too often. */
     private static boolean represents(PooledDurations times, Service service) {
         long[] work = service.work().orElseThrow().quantiles();
-        double error = Math.sqrt(StatUtils.variance(times.values()) / (double) times.count());
+        double error = Math.sqrt(StatUtils.variance(times.values()) * service.variants() / (double) times.count());
         double longest = times.quantile(1);
         double unseen = Arrays.stream(work)
                 .mapToDouble(each -> Math.max(0, each - longest))
                 .sum();
-        return longest >= NEARLY * (double) work[(int) (RELIABLE * work.length)]
+        return longest >= NEARLY * (double) work[(int) (Fit.RELIABLE * work.length)]
                 && unseen <= LARGEST_ERROR * (double) Arrays.stream(work).sum()
                 && error <= LARGEST_ERROR * StatUtils.mean(times.values());
     }

@@ -4,10 +4,13 @@ import dev.drydock.live.plan.Delays;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.DoubleBinaryOperator;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.apache.commons.math3.distribution.AbstractRealDistribution;
 import org.apache.commons.math3.distribution.ExponentialDistribution;
@@ -36,6 +39,12 @@ public final class Fit {
     /** Durations that differ by at most this share of the median count as constant. */
     private static final double ONE_TIME = 0.02;
 
+    /** The quantile up to which a fit describes the durations. */
+    static final double RELIABLE = 0.995;
+
+    /** High quantiles that differ by at most this share are alike. */
+    private static final double SAME_TAIL = 0.1;
+
     private static final int QUANTILES = 200;
     private static final int MOST_QUANTILES = 1_000;
 
@@ -48,6 +57,9 @@ public final class Fit {
     private final double[] values;
     private final long count;
     private final List<CandidateFit> candidates = new ArrayList<>();
+
+    /** The families whose tails are not that of the values, which their distance does not show. */
+    private final Set<String> otherTails = new HashSet<>();
 
     private Fit(double[] values, long count) {
         this.values = values;
@@ -101,6 +113,7 @@ public final class Fit {
         double farthest = Math.max(FARTHEST, BY_CHANCE / Math.sqrt((double) count));
         // A few long durations hardly move the distance, but can be much of the mean.
         boolean fits = best.distance() <= farthest
+                && !otherTails.contains(best.family())
                 && Math.abs(best.mean() / StatUtils.mean(values) - 1)
                         <= Math.max(ONE_TIME, variation / Math.sqrt((double) count));
         return new Fitted(count, variation, candidates, fits ? best : empirical());
@@ -108,7 +121,7 @@ public final class Fit {
 
     private Optional<CandidateFit> constant() {
         double median = values[values.length / 2];
-        double spread = values[(int) (0.99 * (values.length - 1))] - values[(int) (0.01 * (values.length - 1))];
+        double spread = values[(int) (RELIABLE * (values.length - 1))] - values[(int) (0.01 * (values.length - 1))];
         return Math.max(spread, StatUtils.mean(values) - median) > ONE_TIME * median
                 ? Optional.empty()
                 : Optional.of(new CandidateFit("constant", ModelNumbers.text(median), 0, Double.NaN, Double.NaN));
@@ -194,6 +207,17 @@ public final class Fit {
         double distance = new KolmogorovSmirnovTest().kolmogorovSmirnovStatistic(distribution, values);
         candidates.add(new CandidateFit(
                 family, Map.of(family, value), distance, 2 * parameters - 2 * scaled, distribution.getNumericalMean()));
+        if (DoubleStream.of(0.98, 0.99, RELIABLE).anyMatch(share -> misses(distribution, share))) {
+            otherTails.add(family);
+        }
+    }
+
+    /** Returns true if a distribution has another quantile than the values, beyond what chance explains. */
+    private boolean misses(AbstractRealDistribution distribution, double share) {
+        double own = values[(int) (share * (values.length - 1))];
+        double expected = (double) count * (1 - distribution.cumulativeProbability(own));
+        return Math.abs(distribution.inverseCumulativeProbability(share) / own - 1) > SAME_TAIL
+                && Math.abs((double) count * (1 - share) - expected) > 3 * Math.sqrt(expected) + 1;
     }
 
     /** Returns the measured distribution itself: its quantiles at the centres of equal shares. */

@@ -31,6 +31,9 @@ final class WorkRatios {
     /** A ratio holds up to this many times the work at which it was measured. Longer work gets no more overhead than that. */
     private static final double REACH = 3;
 
+    /** Runs whose numbers of requests differ by more than this share did not get the same ones. */
+    private static final double OTHER_COUNT = 0.05;
+
     /** The same quantile of one server in both runs, all of its simulated ones, and the sizes of its work. */
     private record Pair(double share, double measured, int rank, List<Long> all, List<Long> sizes, boolean faulted) {
         double simulated() {
@@ -39,14 +42,6 @@ final class WorkRatios {
 
         double ratio() {
             return measured / simulated();
-        }
-
-        boolean hasSeveralSpeeds() {
-            DoubleSummaryStatistics speeds = IntStream.range(1, Math.min(all.size(), sizes.size()))
-                    .filter(i -> all.get(i) > 0)
-                    .mapToDouble(i -> (double) sizes.get(i) / (double) all.get(i))
-                    .summaryStatistics();
-            return speeds.getMax() > ALIKE * speeds.getMin();
         }
 
         /** Returns true for long work of the scenario that only the live server drew, as that of a call may. It is no stall. */
@@ -61,7 +56,7 @@ final class WorkRatios {
         /** Faults and other speeds hit other numbers of requests in the two runs, so ranks do not match, but sizes do. */
         Ratio near(double usual) {
             int best = rank;
-            boolean mismatched = faulted || apart(ratio(), usual) >= (hasSeveralSpeeds() ? ALIKE : STRAY);
+            boolean mismatched = faulted || apart(ratio(), usual) >= (hasSeveralSpeeds(all, sizes) ? ALIKE : STRAY);
             for (int i = 0; mismatched && i < all.size(); i++) {
                 if (apart(measured / (double) all.get(i), usual) < apart(measured / (double) all.get(best), usual)) {
                     best = i;
@@ -163,6 +158,28 @@ final class WorkRatios {
             return Objects.requireNonNullElse(timed.lowerKey(below), below);
         }
         return below == null || above - size < size - below ? above : below;
+    }
+
+    /** Returns true if the two runs may have other shares of their requests at each speed, as in a closed loop. */
+    static boolean mayMixSpeeds(List<Sampled> measured, Calibration.Service service) {
+        List<Sampled> twins = measured.stream()
+                .map(server -> service.simulated().get(server.subject()))
+                .toList();
+        double live = (double) measured.stream().mapToLong(Sampled::count).sum();
+        double simulated = (double) twins.stream().mapToLong(Sampled::count).sum();
+        return Math.abs(live - simulated) > Math.max(OTHER_COUNT * simulated, 3 * Math.sqrt(simulated))
+                && twins.stream()
+                        .anyMatch(twin -> hasSeveralSpeeds(
+                                twin.quantiles(),
+                                service.sizes().get(twin.subject()).quantiles()));
+    }
+
+    private static boolean hasSeveralSpeeds(List<Long> times, List<Long> sizes) {
+        DoubleSummaryStatistics speeds = IntStream.range(1, Math.min(times.size(), sizes.size()))
+                .filter(i -> times.get(i) > 0)
+                .mapToDouble(i -> (double) sizes.get(i) / (double) times.get(i))
+                .summaryStatistics();
+        return speeds.getMax() > ALIKE * speeds.getMin();
     }
 
     private static int rank(List<Long> quantiles, double share) {

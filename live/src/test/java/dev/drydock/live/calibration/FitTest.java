@@ -104,7 +104,8 @@ class FitTest {
                         Set.of(),
                         Map.of(),
                         0,
-                        false)),
+                        false,
+                        1)),
                 times -> false,
                 List.of(),
                 Map.of(),
@@ -200,5 +201,21 @@ class FitTest {
         List<?> quantiles = (List<?>) written.get("empirical");
         assertThat(Collections.frequency(quantiles, quantiles.getLast()) / (double) quantiles.size())
                 .isEqualTo(0.012);
+    }
+
+    @Test
+    void aFamilyWithoutTheTailDoesNotFit() {
+        Random random = new Random(1);
+        double[] twoMeans = DoubleStream.generate(
+                        () -> random.nextExponential() * (random.nextInt(50) == 0 ? 8e8 : 8e7))
+                .limit(PooledDurations.VALUES)
+                .sorted()
+                .toArray();
+        double[] nearlyConstant = new double[PooledDurations.VALUES];
+        Arrays.setAll(nearlyConstant, i -> i < 0.991 * nearlyConstant.length ? 2e7 : 6e7);
+
+        assertThat(List.of(twoMeans, nearlyConstant))
+                .map(values -> Fit.of(values, values.length).chosen().family())
+                .containsOnly("empirical");
     }
 }

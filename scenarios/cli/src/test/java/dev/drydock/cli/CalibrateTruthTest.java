@@ -273,9 +273,30 @@ class CalibrateTruthTest {
                     0);
             Path model = folder.resolve("model" + runs + ".yaml");
 
+            Done done = drydock("calibrate", live.folder().path(), "--out", model);
+
+            // One request is in progress when the speed changes.
+            assertThat(model).content().as(text).containsPattern("work: 10ms|(10ms, ){198}");
+            assertThat(done.err() + done.out()).containsIgnoringWhitespaces("may be off, because speeds vary");
+        }
+    }
+
+    @Test
+    @Tag("simulation")
+    void variantsWithTheSameDrawsAreOneSample() throws Exception {
+        String text = SERVICE.formatted(
+                "{ poisson: 12/s }", "{ exponential: 50ms }", "speed: 1", "[random, round-robin, two-choices, jsq]");
+        for (int seed = 1; seed <= 3; seed++) {
+            LiveFiles live = PretendedLiveRun.write(
+                    file("scenario", HEAD + text + "seed: " + seed),
+                    file("truth", "{}"),
+                    folder.resolve("l" + seed),
+                    0);
+            Path model = folder.resolve("model" + seed + ".yaml");
+
             drydock("calibrate", live.folder().path(), "--out", model);
 
-            assertThat(model).content().as(text).containsPattern("work: 10(\\.0\\d)?ms");
+            assertThat(model).content().containsPattern("work: \\{ exponential: (49|50)(\\.\\d+)?ms");
         }
     }
 

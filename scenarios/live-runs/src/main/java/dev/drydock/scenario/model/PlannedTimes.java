@@ -93,6 +93,7 @@ public final class PlannedTimes {
         boolean traced = false;
         boolean bySize = false;
         boolean holds = false;
+        int variants = 0;
         // 0 for a server whose times are not the service's own work at one speed.
         Map<String, Double> speeds = new HashMap<>();
         for (ServiceSpec each : loaded.variants().stream()
@@ -101,6 +102,7 @@ public final class PlannedTimes {
                 .toList()) {
             traced |= each.traffic().filter(TrafficSpec::containsWork).isPresent();
             holds |= holdsRequests(each);
+            variants++;
             bySize |= each.balancer().policies().stream()
                     .anyMatch(policy -> policy.hears().contains(Hears.WORK));
             List<ServerSpec> servers = each.servers().servers();
@@ -137,7 +139,8 @@ public final class PlannedTimes {
                         .mapToDouble(share -> share.mean().value())
                         .max()
                         .orElse(0),
-                holds);
+                holds,
+                variants);
     }
 
     /** Returns true if requests can wait in the balancers, which time them from their arrival. */
