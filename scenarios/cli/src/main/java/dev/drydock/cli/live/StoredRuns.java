@@ -36,6 +36,7 @@ final class StoredRuns {
             + "|network\\.jitter|nodes\\.(cpu|disk\\.(sync|write|bandwidth))"
             + "|services\\.[^.]+\\.(work|traffic\\.load|balancer\\.(latency|betweenZones)))\\b");
 
+    private final Protocols protocols = Protocols.builtIn();
     private final RunFolder live;
     private final RunRecord measured;
     private final RunRecord model;
@@ -59,7 +60,6 @@ final class StoredRuns {
 
     private Optional<Scenarios> scenarios(RunFolder simulated, Consumer<String> warn) {
         try {
-            Protocols protocols = Protocols.builtIn();
             ScenarioLoader.Loaded ofLive = RecordedScenario.loaded(measured, live, live, protocols);
             ScenarioLoader.Loaded ofModel = RecordedScenario.loaded(model, simulated, live, protocols);
             return Optional.of(
@@ -87,16 +87,16 @@ final class StoredRuns {
 
     /** Returns a key, other than those of a fitted model, in which the scenarios are known to describe different systems. */
     Optional<String> differingKey() {
+        ScenarioLoader loader = new ScenarioLoader(protocols);
         return scenarios.stream()
                 .flatMap(both -> both.measured().variants().stream()
                         .flatMap(one -> both.simulated().variants().stream()
                                 .filter(other -> other.settings().equals(one.settings()))
-                                .flatMap(other -> differingKeys(one.scenario(), other.scenario()))))
+                                .flatMap(other -> differingKeys(loader, one.scenario(), other.scenario()))))
                 .findFirst();
     }
 
-    private static Stream<String> differingKeys(Scenario one, Scenario other) {
-        ScenarioLoader loader = new ScenarioLoader(Protocols.builtIn());
+    private static Stream<String> differingKeys(ScenarioLoader loader, Scenario one, Scenario other) {
         Map<String, Object> own = TreeLeaves.of("", loader.tree(one), Integer.MAX_VALUE);
         Map<String, Object> theirs = TreeLeaves.of("", loader.tree(other), Integer.MAX_VALUE);
         Stream<String> written = Stream.concat(own.keySet().stream(), theirs.keySet().stream())
