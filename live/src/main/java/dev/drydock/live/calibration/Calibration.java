@@ -2,6 +2,7 @@ package dev.drydock.live.calibration;
 
 import dev.drydock.live.plan.Delays;
 import dev.drydock.protocol.text.ListText;
+import dev.drydock.record.LiveOverheads;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.LiveRecord.Kind;
 import dev.drydock.record.LiveRecord.Sampled;
@@ -11,11 +12,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import org.apache.commons.math3.stat.StatUtils;
 
 /**
  * Fits the keys of a scenario that describe disks, processors, network and services to the measurements of a live run.
@@ -27,19 +26,11 @@ public final class Calibration {
     /** Minimum number of container starts for fitting their duration. */
     static final int FEWEST_STARTS = 3;
 
-    /** Minimum share of the service times that steady servers must have to represent all. */
-    private static final double REPRESENTATIVE = 0.25;
-
-    /** The share of the highest reliable quantile that some measured work must reach. */
-    private static final double NEARLY = 0.9;
-
-    /** With a larger standard error of the mean, the scenario knows the shape of its work better than the sample. */
-    private static final double LARGEST_ERROR = 0.05;
-
-    /** Share of timeouts that gets a warning. Without its longest 1 %, exponential work is about 5 % shorter. */
-    private static final double MANY_TIMEOUTS = 0.01;
+    /** A larger share of the work is named if it was not timed, and must not be lost by a fit. */
+    private static final double NOTABLE = 0.05;
 
     private final List<Sampled> sampled;
+    private final LiveOverheads overheads;
     private final Given given;
     private final List<Entry> entries = new ArrayList<>();
     private final List<String> missing = new ArrayList<>();
@@ -51,6 +42,7 @@ public final class Calibration {
      * @param stretched true for the durations of a node or a link that a fault made longer
      * @param swept the keys that variants set
      * @param parts for a kind of duration, a key of the scenario that already describes a part of it
+     * @param group true if it has a group of nodes
      * @param preset true if the nodes have the costs of a preset, which any fitted cost turns off
      */
     public record Given(
@@ -59,35 +51,24 @@ public final class Calibration {
             Predicate<Sampled> stretched,
             List<String> swept,
             Map<Kind, String> parts,
+            boolean group,
             boolean preset) {}
 
     /**
      * A service as its scenario has it.
      *
      * @param work empty if a trace contains it
+     * @param meanWork in nanoseconds, including work that is too rare for those quantiles
      * @param latency between a balancer and a server
-     * @param simulated service times in a simulation of the same trials, by the server's process, such as {@code api-s2}
-     * @param sizes the amounts of work behind those times, by process
-     * @param checks the share of each process's simulated times that are health checks, which only old runs have
-     * @param faulted the processes that a fault can hit
-     * @param steady the speed of each process whose service times are just the work at that speed
-     * @param timedOut share of the live requests that timed out, in the variant where it is highest
      * @param holdsRequests true if requests can wait in its balancers
-     * @param variants the number that have it; they all draw the same work
      */
     public record Service(
             String name,
             Optional<Delays> work,
+            double meanWork,
             Optional<Delays> latency,
             Optional<Delays> betweenZones,
-            Map<String, Sampled> simulated,
-            Map<String, Sampled> sizes,
-            Map<String, Double> checks,
-            Set<String> faulted,
-            Map<String, Double> steady,
-            double timedOut,
-            boolean holdsRequests,
-            int variants) {}
+            boolean holdsRequests) {}
 
     /**
      * One fitted key of a scenario.
@@ -115,7 +96,8 @@ public final class Calibration {
         }
     }
 
-    private Calibration(LiveRecord live, Given given) {
+    private Calibration(LiveRecord live, LiveOverheads overheads, Given given) {
+        this.overheads = overheads;
         this.sampled =
                 live.sampled().stream().filter(given.stretched().negate()).toList();
         List<String> places = live.sampled().stream()
@@ -132,15 +114,15 @@ public final class Calibration {
     }
 
     /** Fits all keys for which the record has durations. */
-    public static Result of(LiveRecord live, Given given) {
-        return new Calibration(live, given).result(new Result(List.of(), List.of(), List.of()));
+    public static Result of(LiveRecord live, LiveOverheads overheads, Given given) {
+        return new Calibration(live, overheads, given).result(new Result(List.of(), List.of(), List.of()));
     }
 
     /** Fits the costs of a group too. With a single load, the times that Drydock's own nodes take of their steps are used instead. */
-    public static Result of(LiveRecord live, Given given, GroupCalibration group) {
+    public static Result of(LiveRecord live, LiveOverheads overheads, Given given, GroupCalibration group) {
         boolean timedSteps =
                 PooledDurations.of(live.sampled(), Kind.STEP_REQUEST).isPresent();
-        return new Calibration(live, given)
+        return new Calibration(live, overheads, given)
                 .result(timedSteps && !group.hasSeveralLoads() ? group.unfitted() : group.fit(given.jitter()));
     }
 
@@ -155,7 +137,7 @@ public final class Calibration {
         }
         entries.addAll(costs.entries());
         missing.addAll(costs.missing());
-        if (entries.isEmpty()) {
+        if (entries.isEmpty() && given.group()) {
             jitter();
             nodeCosts();
         }
@@ -244,7 +226,7 @@ public final class Calibration {
                 FEWEST,
                 () -> own.isEmpty()
                         ? Fit.of(beyond.orElseThrow())
-                        : Fit.of(own.get(), Double::sum, beyond.orElseThrow().shuffled(), count));
+                        : Fit.of(own.get(), beyond.orElseThrow().shuffled(), count));
     }
 
     private void fit(String path, long count, String about, int fewest, Supplier<Fitted> fit) {
@@ -306,72 +288,27 @@ public final class Calibration {
             missing.add(path + " is not in the model, because the trace contains the work of each request.");
             return;
         }
-        List<Sampled> work = sampled.stream()
-                .filter(each -> each.kind() == Kind.WORK && !each.quantiles().isEmpty())
-                .filter(each -> each.subject().matches(Pattern.quote(service.name()) + "-s\\d+"))
-                .toList();
-        List<Sampled> paired = work.stream()
-                .filter(each -> service.simulated().containsKey(each.subject()))
-                .toList();
-        long all = work.stream().mapToLong(Sampled::count).sum();
-        Optional<PooledDurations> steady = PooledDurations.of(
-                        work.stream()
-                                .filter(each -> service.steady().containsKey(each.subject()))
-                                .map(each -> each.stretched(service.steady().get(each.subject())))
-                                .toList(),
-                        Kind.WORK)
-                .filter(times -> times.count() >= Math.max(FEWEST, REPRESENTATIVE * (double) all))
-                .filter(times -> represents(times, service));
-        double[] ratios = WorkRatios.of(paired, service);
-        long count = steady.map(PooledDurations::count)
-                .orElse(paired.stream().mapToLong(Sampled::count).sum()
-                        * Math.min(ratios.length, PooledDurations.VALUES)
-                        / PooledDurations.VALUES);
-        fit(
-                path,
-                count,
-                "service times, scaled to speed 1",
-                FEWEST,
-                () -> steady.map(times -> Fit.of(times.values(), Math.max(1, count / service.variants())))
-                        .orElseGet(() ->
-                                Fit.of(service.work().orElseThrow(), (own, ratio) -> own * ratio, ratios, count)));
-        if (service.timedOut() >= MANY_TIMEOUTS && count >= FEWEST && !isSwept(path)) {
+        Delays own = service.work().get();
+        long[] sizes = own.quantiles();
+        double rare = 1 - Arrays.stream(sizes).average().orElseThrow() / service.meanWork();
+        if (rare > NOTABLE) {
             missing.add(String.format(
                     Locale.ROOT,
-                    "The fitted %s may be too short, because up to %.1f %% of the live requests timed out and only"
-                            + " successes are timed. Measure again with a longer timeout.",
+                    "%s is not in the model, because a fit would lose its rarest requests, which are %.0f %% of the work.",
                     path,
-                    100 * service.timedOut()));
+                    100 * rare));
+            return;
         }
-        if (steady.isEmpty() && count >= FEWEST && !isSwept(path) && WorkRatios.mayMixSpeeds(paired, service)) {
-            missing.add("The fitted " + path + " may be off, because speeds vary, and the live run served other"
-                    + " numbers of requests than its simulation. Measure with open arrivals, or at one speed.");
-        }
-        if (count < all && !isSwept(path)) {
+        WorkOverheads measured = new WorkOverheads(overheads, service.name());
+        long count = measured.count();
+        fit(path, count, "service times", FEWEST, () -> Fit.of(own, measured.of(sizes), count));
+        if (count >= FEWEST && !isSwept(path) && measured.untimed(sizes) > NOTABLE) {
             missing.add(String.format(
                     Locale.ROOT,
-                    "The fit of %s leaves out %.1f %% of the measured times. They %s.",
+                    "Of %s, %.0f %% is in requests of sizes that were never timed. They get the overhead of the nearest size.",
                     path,
-                    Math.max(0.1, 100.0 * (double) (all - count) / (double) all),
-                    steady.isPresent()
-                            ? "come from servers with faults or changing speeds"
-                            : service.checks().values().stream().anyMatch(share -> share > 0)
-                                    ? "are health checks, or far from any simulated time"
-                                    : "are far from any simulated time"));
+                    100 * measured.untimed(sizes)));
         }
-    }
-
-    /** Returns true if the times can replace the scenario's work. A short run draws its longest too rarely or too often. */
-    private static boolean represents(PooledDurations times, Service service) {
-        long[] work = service.work().orElseThrow().quantiles();
-        double error = Math.sqrt(StatUtils.variance(times.values()) * service.variants() / (double) times.count());
-        double longest = times.quantile(1);
-        double unseen = Arrays.stream(work)
-                .mapToDouble(each -> Math.max(0, each - longest))
-                .sum();
-        return longest >= NEARLY * (double) work[(int) (Fit.RELIABLE * work.length)]
-                && unseen <= LARGEST_ERROR * (double) Arrays.stream(work).sum()
-                && error <= LARGEST_ERROR * StatUtils.mean(times.values());
     }
 
     private void service(Service service) {

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.DoubleBinaryOperator;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.apache.commons.math3.distribution.AbstractRealDistribution;
@@ -40,16 +39,13 @@ public final class Fit {
     private static final double ONE_TIME = 0.02;
 
     /** The quantile up to which a fit describes the durations. */
-    static final double RELIABLE = 0.995;
+    private static final double RELIABLE = 0.995;
 
     /** High quantiles that differ by at most this share are alike. */
     private static final double SAME_TAIL = 0.1;
 
-    private static final int QUANTILES = 200;
-    private static final int MOST_QUANTILES = 1_000;
-
-    /** Durations of this many times the mean matter however rare they are. */
-    private static final double RARE = 5;
+    /** An empirical distribution has the first of these numbers of quantiles that keeps its mean, or else all values. */
+    private static final List<Integer> QUANTILES = List.of(200, 1_000);
 
     private static final int LARGEST_ERLANG = 200;
     static final double Z99 = 2.3263478740408408;
@@ -82,15 +78,13 @@ public final class Fit {
         return new Fit(Arrays.stream(values).map(each -> Math.max(0.5, each)).toArray(), count).fitted();
     }
 
-    /** Fits a scenario's times, shortest first, combined in order with values that represent {@code count} measured ones. */
-    static Fitted of(Delays own, DoubleBinaryOperator combine, double[] measured, long count) {
+    /** Fits a scenario's times, shortest first, plus values in their order that represent {@code count} measured ones. */
+    static Fitted of(Delays own, double[] measured, long count) {
         long[] times = own.quantiles();
         double[] values = new double[PooledDurations.VALUES];
         Arrays.setAll(
                 values,
-                i -> combine.applyAsDouble(
-                        (double) times[i * times.length / values.length],
-                        measured[i * measured.length / values.length]));
+                i -> (double) times[i * times.length / values.length] + measured[i * measured.length / values.length]);
         Arrays.sort(values);
         // The scenario's shape is known exactly, so few measurements do not excuse a poor fit.
         Fitted fitted = of(values, values.length);
@@ -222,13 +216,13 @@ public final class Fit {
 
     /** Returns the measured distribution itself: its quantiles at the centres of equal shares. */
     private CandidateFit empirical() {
-        double[] few = quantiles(QUANTILES);
-        // The share of rare long work would be rounded to half a percent.
-        boolean coarse = Math.abs(StatUtils.mean(few) / StatUtils.mean(values) - 1) > ONE_TIME
-                && few[QUANTILES - 1] > RARE * StatUtils.mean(values);
-        List<Object> quantiles = Arrays.stream(coarse ? quantiles(MOST_QUANTILES) : few)
-                .<Object>mapToObj(ModelNumbers::text)
-                .toList();
+        double[] fewest = QUANTILES.stream()
+                .map(this::quantiles)
+                .filter(some -> Math.abs(StatUtils.mean(some) / StatUtils.mean(values) - 1) <= ONE_TIME)
+                .findFirst()
+                .orElse(values);
+        List<Object> quantiles =
+                Arrays.stream(fewest).<Object>mapToObj(ModelNumbers::text).toList();
         return new CandidateFit("empirical", Map.of("empirical", quantiles), 0, Double.NaN, Double.NaN);
     }
 

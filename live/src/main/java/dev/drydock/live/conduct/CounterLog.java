@@ -3,6 +3,7 @@ package dev.drydock.live.conduct;
 import dev.drydock.live.conduct.Control.ControlException;
 import dev.drydock.live.outcome.CounterReading;
 import dev.drydock.live.plan.Plans;
+import dev.drydock.record.LiveOverheads;
 import dev.drydock.record.LiveRecord;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ final class CounterLog {
 
     private final Processes processes;
     private final List<CounterReading> counted = new ArrayList<>();
-    private final Map<Life, List<LiveRecord.Sampled>> sampled = new LinkedHashMap<>();
+    private final Map<Life, Timed> timed = new LinkedHashMap<>();
     private final Set<String> loads = new TreeSet<>();
     /** One reading of a life at a time: if answers overtook each other, counters would seem to fall, as in a restart. */
     private final Map<Life, Object> turns = new ConcurrentHashMap<>();
@@ -40,6 +41,8 @@ final class CounterLog {
     private boolean closed;
 
     private record Life(String process, int number) {}
+
+    private record Timed(List<LiveRecord.Sampled> sampled, LiveOverheads overheads) {}
 
     /**
      * @param members of the run; the counters of load generators come with their results
@@ -117,13 +120,19 @@ final class CounterLog {
                 .properties()
                 .forEach(each -> counters.put(each.getKey(), each.getValue().asLong()));
         counted.add(new CounterReading(System.nanoTime(), life.process(), counters));
-        List<LiveRecord.Sampled> samples = new ArrayList<>();
-        for (JsonNode each : answer.path("sampled")) {
-            samples.add(Plans.json().treeToValue(each, LiveRecord.Sampled.class));
-        }
         if (answer.has("sampled")) {
-            sampled.put(life, samples);
+            timed.put(
+                    life,
+                    new Timed(
+                            listOf(answer.path("sampled"), LiveRecord.Sampled.class),
+                            new LiveOverheads(listOf(answer.path("overheads"), LiveOverheads.OfWork.class))));
         }
+    }
+
+    private static <T> List<T> listOf(JsonNode array, Class<T> type) {
+        return array.valueStream()
+                .map(each -> Plans.json().treeToValue(each, type))
+                .toList();
     }
 
     /** Drops what was timed so far, also by processes that are paused or dead now. */
@@ -136,7 +145,7 @@ final class CounterLog {
             }
         });
         synchronized (this) {
-            sampled.clear();
+            timed.clear();
         }
     }
 
@@ -151,6 +160,11 @@ final class CounterLog {
 
     /** Returns the timings from the last reading of each life of a process. */
     synchronized List<LiveRecord.Sampled> sampled() {
-        return sampled.values().stream().flatMap(List::stream).toList();
+        return timed.values().stream().flatMap(each -> each.sampled().stream()).toList();
+    }
+
+    /** Returns the overheads in the same readings. */
+    synchronized LiveOverheads overheads() {
+        return LiveOverheads.sum(timed.values().stream().map(Timed::overheads).toList());
     }
 }

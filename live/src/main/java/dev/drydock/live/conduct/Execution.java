@@ -299,6 +299,7 @@ final class Execution {
                 calls,
                 counting.counted(),
                 live,
+                counting.overheads(),
                 use,
                 logbook.missing(),
                 stopped,

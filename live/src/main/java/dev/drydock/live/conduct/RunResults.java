@@ -8,6 +8,7 @@ import dev.drydock.live.outcome.CounterReading;
 import dev.drydock.live.outcome.MachineUse;
 import dev.drydock.live.outcome.TenantUse;
 import dev.drydock.live.process.LiveEvent;
+import dev.drydock.record.LiveOverheads;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.course.Miss;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.OptionalLong;
  * @param calls of each server that makes any, by its name
  * @param counted readings of the processes' counters
  * @param live measurements of the machine and the processes
+ * @param overheads of the servers' work
  * @param use how busy the machine was
  * @param missing planned node faults and operator tasks that did not take place
  * @param stoppedNanos when the run was stopped, if that was before all requests had ended; empty otherwise
@@ -39,6 +41,7 @@ public record RunResults(
         Map<String, CallLog> calls,
         List<CounterReading> counted,
         LiveRecord live,
+        LiveOverheads overheads,
         MachineUse use,
         List<Miss> missing,
         OptionalLong stoppedNanos,

@@ -1,5 +1,6 @@
 package dev.drydock.live.http;
 
+import dev.drydock.record.LiveOverheads.OfWork;
 import dev.drydock.record.LiveRecord.Sampled;
 import java.util.List;
 import java.util.SortedMap;
@@ -10,10 +11,17 @@ import java.util.TreeMap;
  *
  * @param sampled durations
  * @param counters totals since the run began, by name; durations are in nanoseconds
+ * @param overheads of a server's work
  */
-public record ProcessMeasures(List<Sampled> sampled, SortedMap<String, Long> counters) {
+public record ProcessMeasures(List<Sampled> sampled, SortedMap<String, Long> counters, List<OfWork> overheads) {
+    /** Creates the answer of a process that times no work. */
+    public ProcessMeasures(List<Sampled> sampled, SortedMap<String, Long> counters) {
+        this(sampled, counters, List.of());
+    }
+
     public ProcessMeasures {
         sampled = List.copyOf(sampled);
         counters = new TreeMap<>(counters);
+        overheads = List.copyOf(overheads);
     }
 }

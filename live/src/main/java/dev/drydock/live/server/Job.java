@@ -12,6 +12,8 @@ final class Job {
     final long deadline;
     /** True if the client wants to know when work on it begins. */
     final boolean tellsBegin;
+    /** All of its work, in nanoseconds of a core of speed 1. */
+    final double size;
     /** Remaining work, in nanoseconds of a core of speed 1. */
     double work;
     /** Number of requests at the server when this one had arrived, including it. */
@@ -31,6 +33,9 @@ final class Job {
 
     /** How long its work took, without its calls. */
     long worked;
+
+    /** The work that a core could have done in that time at the planned speeds. */
+    double offered;
 
     /** How long it has had a core, once it has left that, less {@link #wasted}. */
     long spent;
@@ -72,6 +77,7 @@ final class Job {
             long arrived) {
         this.cost = cost;
         this.exchange = exchange;
+        this.size = work;
         this.work = work;
         this.priority = priority;
         this.deadline = deadline;

@@ -39,6 +39,10 @@ final class JobQueue {
     private double pace = 1;
 
     private double rate;
+    /** The work that a core could have done up to {@link #rateSince}. */
+    private double offered;
+
+    private long rateSince;
     /** Number of jobs that are costs of probes. */
     private int probeCosts;
 
@@ -87,6 +91,7 @@ final class JobQueue {
         this.random = random;
         this.listener = listener;
         this.rate = part.speed();
+        this.rateSince = world.now();
         this.occupancy = new Occupancy(world.now());
         this.meter = new LoadMeter(part.cores(), part.loadWindowNanos(), world.now());
     }
@@ -154,13 +159,16 @@ final class JobQueue {
         occupancy.busy(1, now);
         job.state = Job.State.IN_SERVICE;
         job.begun = now;
+        job.offered = -offeredUntil(now);
         job.waited = now - job.arrived;
         cores.begin(job, () -> done(job));
         listener.begun(job);
     }
 
     private void done(Job job) {
-        job.worked = world.now() - job.begun;
+        long now = world.now();
+        job.worked = now - job.begun;
+        job.offered += offeredUntil(now);
         if (job.calls != null) {
             listener.calls(job);
         }
@@ -358,9 +366,16 @@ final class JobQueue {
     private void speedChanged() {
         double next = part.speed() * pace * condition.speed();
         if (next != rate) {
+            long now = world.now();
+            offered = offeredUntil(now);
+            rateSince = now;
             rate = next;
             cores.rate(rate);
         }
+    }
+
+    private double offeredUntil(long now) {
+        return offered + (double) (now - rateSince) * rate;
     }
 
     /** Returns the number of requests at the server, without the costs of probes. */

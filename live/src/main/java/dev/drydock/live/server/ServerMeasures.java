@@ -3,6 +3,7 @@ package dev.drydock.live.server;
 import dev.drydock.live.http.ProcessMeasures;
 import dev.drydock.live.process.Timings;
 import dev.drydock.protocol.balance.Ended;
+import dev.drydock.record.LiveOverheads;
 import dev.drydock.record.LiveRecord.Kind;
 import java.util.EnumMap;
 import java.util.List;
@@ -13,9 +14,11 @@ import java.util.TreeMap;
 
 /** Statistics of a server since the run began. For the loop's thread. */
 final class ServerMeasures {
+    private final String service;
     private final Timings worked;
     private final Timings waited;
     private final Map<Ended, Long> ended = new EnumMap<>(Ended.class);
+    private LiveOverheads.Tally overheads = new LiveOverheads.Tally();
     private long workNanos;
     private long withdrawn;
     private long turnedAway;
@@ -25,7 +28,8 @@ final class ServerMeasures {
     private double presentBefore;
     private long takenBefore;
 
-    ServerMeasures(String subject) {
+    ServerMeasures(String service, String subject) {
+        this.service = service;
         worked = new Timings(Kind.WORK, subject);
         waited = new Timings(Kind.WAIT, subject);
     }
@@ -47,6 +51,7 @@ final class ServerMeasures {
     void forget() {
         worked.forget();
         waited.forget();
+        overheads = new LiveOverheads.Tally();
     }
 
     void left(Job job, Ended how) {
@@ -65,6 +70,7 @@ final class ServerMeasures {
     /** Times the work of a job. Before its calls, as in a simulation, because long work leaves them less time to succeed. */
     void worked(Job job) {
         worked.add(job.worked);
+        overheads.add(service, Math.round(job.size), Math.round(job.offered - job.size), 1);
     }
 
     /** Counts a request whose client stopped waiting. */
@@ -112,6 +118,9 @@ final class ServerMeasures {
                     .ifPresent(used -> counters.put("process.nanos", used.toNanos()));
             return new ProcessMeasures(List.of(waited.sampled()), counters);
         }
-        return new ProcessMeasures(List.of(worked.sampled(), waited.sampled()), counters);
+        return new ProcessMeasures(
+                List.of(worked.sampled(), waited.sampled()),
+                counters,
+                overheads.overheads().overheads());
     }
 }

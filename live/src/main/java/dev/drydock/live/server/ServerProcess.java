@@ -94,7 +94,7 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
 
         this.queue = new JobQueue(world, part, cores, this::admission, draws.split(), this);
         String name = part.service() + "-" + part.name();
-        this.measures = new ServerMeasures(name);
+        this.measures = new ServerMeasures(part.service(), name);
         measures.begin(queue, loop.now());
         this.pacer = new Pacer(loop, part.pace(), queue);
         this.notices = new IdleNotices(loop, part, context.plan().token(), draws.split(), queue);

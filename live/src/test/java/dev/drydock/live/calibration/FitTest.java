@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.drydock.live.plan.Delays;
+import dev.drydock.record.LiveOverheads;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.LiveRecord.Kind;
 import dev.drydock.record.LiveRecord.Sampled;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.function.DoubleSupplier;
 import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
@@ -81,36 +81,21 @@ class FitTest {
                         new Sampled(Kind.START, "n1", 2, List.of(800_000_000L, 900_000_000L)),
                         new Sampled(Kind.DELAY_ADDED, "n1->n2", 500, List.of(40_000_000L)),
                         new Sampled(Kind.ONE_WAY, "n1->n2", 500, List.of(40_300_000L)),
-                        new Sampled(Kind.ONE_WAY, "n3->n2", 500, List.of(40_300_000L)),
-                        new Sampled(Kind.WORK, "api-s1", 500, List.of(20_000_000L)),
-                        new Sampled(Kind.WORK, "api-s2", 500, List.of(10_000_000L))),
+                        new Sampled(Kind.ONE_WAY, "n3->n2", 500, List.of(40_300_000L))),
                 List.of(),
                 List.of());
-        Sampled size = new Sampled(Kind.WORK, "", 500, List.of(8_000_000L));
+        LiveOverheads.Tally overheads = new LiveOverheads.Tally();
+        overheads.add("api", 8_000_000, 2_000_000, 1_000);
         Calibration.Given given = new Calibration.Given(
                 Optional.of(Delays.of(100_000)),
                 List.of(new Calibration.Service(
-                        "api",
-                        Optional.of(Delays.of(8_000_000)),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Map.of(
-                                "api-s1",
-                                new Sampled(Kind.WORK, "api-s1", 500, List.of(16_000_000L)),
-                                "api-s2",
-                                new Sampled(Kind.WORK, "api-s2", 500, List.of(8_000_000L))),
-                        Map.of("api-s1", size, "api-s2", size),
-                        Map.of(),
-                        Set.of(),
-                        Map.of(),
-                        0,
-                        false,
-                        1)),
+                        "api", Optional.of(Delays.of(8_000_000)), 8 * MS, Optional.empty(), Optional.empty(), false)),
                 times -> false,
                 List.of(),
                 Map.of(),
+                true,
                 false);
-        Calibration.Result result = Calibration.of(live, given);
+        Calibration.Result result = Calibration.of(live, overheads.overheads(), given);
         assertThat(result.missing())
                 .contains("nodes.cpu.start is not in the model. Fitting it needs at least 3"
                         + " start-up times, but the run has 2 that can be used.");
@@ -150,21 +135,41 @@ class FitTest {
 
     @Test
     void rareLongWorkIsKept() {
-        long[] work = new long[200];
-        Arrays.fill(work, 1_000_000);
-        work[199] = 100_000_000;
-        assertThat(Fit.of(Delays.of(work), Double::sum, new double[] {0}, 20)
-                        .chosen()
-                        .value()
-                        .toString())
-                .endsWith(" 1ms, 100ms]}");
+        for (int oneIn : new int[] {200, 1_000, 4_000}) {
+            long[] work = new long[oneIn];
+            Arrays.fill(work, 1_000_000);
+            work[oneIn - 1] = 500_000_000;
+            assertThat(Fit.of(Delays.of(work), new double[] {0}, 20)
+                            .chosen()
+                            .value()
+                            .toString())
+                    .endsWith("[" + "1ms, ".repeat(oneIn - 1) + "500ms]}");
+        }
+    }
+
+    @Test
+    void eachSizeOfWorkGetsItsOwnOverheadsHoweverOftenItWasTimed() {
+        LiveOverheads.Tally tally = new LiveOverheads.Tally();
+        tally.add("api", 1_000, 100, 3);
+        tally.add("api", 1_000, 5_000, 1);
+        tally.add("api", 20_000, 700, 900);
+        tally.add("api", 20_000, 90_000, 100);
+        tally.add("web", 500_000, 8_000, 1);
+        WorkOverheads overheads = new WorkOverheads(tally.overheads(), "api");
+        long[] work = {1_000, 1_000, 1_000, 1_000, 20_000, 476_000};
+
+        assertThat(overheads.count()).isEqualTo(1_004);
+        assertThat(overheads.of(work)).containsExactly(100, 100, 100, 5_000, 700, 700);
+        assertThat(overheads.untimed(work)).isEqualTo(0.952);
     }
 
     private static Calibration.Entry start(List<Sampled> starts) {
         LiveRecord live = new LiveRecord("Docker", List.of(), starts, List.of(), List.of());
         return Calibration.of(
                         live,
-                        new Calibration.Given(Optional.empty(), List.of(), times -> false, List.of(), Map.of(), false))
+                        LiveOverheads.NONE,
+                        new Calibration.Given(
+                                Optional.empty(), List.of(), times -> false, List.of(), Map.of(), true, false))
                 .entries()
                 .getFirst();
     }

@@ -1,5 +1,8 @@
 package dev.drydock.live.server;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
 import dev.drydock.engine.World;
 import dev.drydock.engine.server.Condition;
 import dev.drydock.live.plan.Address;
@@ -15,6 +18,8 @@ import java.util.Optional;
 
 /** The queue of live servers, with a clock controlled by the test. */
 final class LiveQueue implements ServerQueue, JobQueue.Listener {
+    private static final double ROUNDING_NANOS = 20;
+
     private final World world;
     private final Diary diary;
     private final JobQueue station;
@@ -107,6 +112,11 @@ final class LiveQueue implements ServerQueue, JobQueue.Listener {
 
     @Override
     public void left(Job job, Ended ended) {
+        if (ended == Ended.OK) {
+            assertThat(job.offered)
+                    .as("with an exact clock, no speed or fault is overhead")
+                    .isCloseTo(job.size, within(ROUNDING_NANOS));
+        }
         jobs.remove(tags.get(job));
         diary.note(tags.get(job) + " " + ended + ", " + (station.condition().speaks() ? station.load() : null));
         diary.note("wait of " + tags.get(job) + ": " + job.waited);

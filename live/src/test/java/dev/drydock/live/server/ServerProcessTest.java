@@ -12,6 +12,7 @@ import dev.drydock.live.fleet.local.TestPorts;
 import dev.drydock.live.http.HeaderText;
 import dev.drydock.live.http.HttpPort;
 import dev.drydock.live.http.Loop;
+import dev.drydock.live.http.ProcessMeasures;
 import dev.drydock.live.http.WorkHeaders;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.CallsPlan;
@@ -23,6 +24,7 @@ import dev.drydock.live.process.InternalErrors;
 import dev.drydock.live.service.HttpRules;
 import dev.drydock.live.service.TestServers;
 import dev.drydock.live.service.TestServers.TestProcess;
+import dev.drydock.record.LiveOverheads;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -490,6 +492,9 @@ class ServerProcessTest {
         assertThat(measured.path("sampled").path(0).path("kind").asString()).isEqualTo("WORK");
         assertThat(measured.path("sampled").path(0).path("count").asLong()).isEqualTo(1);
         assertThat(measured.path("sampled").path(1).path("kind").asString()).isEqualTo("WAIT");
+        assertThat(Plans.json().treeToValue(measured, ProcessMeasures.class).overheads())
+                .extracting(each -> List.of(each.workNanos(), each.count()))
+                .containsExactly(List.of(LiveOverheads.sizeOf(MILLI), 1L));
     }
 
     @Test

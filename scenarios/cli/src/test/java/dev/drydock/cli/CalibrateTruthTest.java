@@ -10,8 +10,8 @@ import dev.drydock.protocol.balance.PolicyProvider;
 import dev.drydock.record.Checks;
 import dev.drydock.record.LiveComparison.OfVariant;
 import dev.drydock.record.LiveComparison.Status;
+import dev.drydock.record.LiveOverheads;
 import dev.drydock.record.LiveRecord;
-import dev.drydock.record.LiveRecord.Sampled;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.RunRecordBuilder;
 import dev.drydock.record.VariantRecord;
@@ -117,10 +117,7 @@ class CalibrateTruthTest {
     void aModelThatFitsWorseThanNoneIsNotWritten() throws Exception {
         LiveFiles files = PretendedLiveRun.write(
                 file("scenario", HEAD + SLOW), file("truth", SLOW_TRUTH), folder.resolve("live"), 0);
-        List<Sampled> wrong = files.live().orElseThrow().sampled().stream()
-                .map(each -> each.stretched(1.6))
-                .toList();
-        files.write(new LiveRecord("Simulator", List.of(), wrong, List.of(), List.of()));
+        addOverhead(files, "api", 88);
 
         Done done = drydock("calibrate", files.folder().path(), "--out", folder.resolve("model.yaml"));
 
@@ -129,23 +126,35 @@ class CalibrateTruthTest {
         assertThat(folder.resolve("model.yaml")).doesNotExist();
     }
 
+    /** Makes it seem that each request of {@link #SLOW} took this many milliseconds. */
+    private static void addOverhead(LiveFiles files, String service, long millis) {
+        LiveOverheads.Tally wrong = new LiveOverheads.Tally();
+        wrong.add(service, 50_000_000, (millis - 50) * 1_000_000, 100_000);
+        files.write(LiveOverheads.sum(List.of(files.overheads().orElseThrow(), wrong.overheads())));
+    }
+
     @Test
     @Tag("simulation")
-    void workThatOftenTimedOutGetsAWarning() throws Exception {
-        String api = SERVICE.formatted("{ poisson: 30/s }", "{ exponential: 50ms }", "speed: 1", "random")
-                + "    caller: { timeout: 100ms }\n";
-        String web = api.replace("services:\n  api", "  web");
-        String patient = "services:\n  db: { work: 1ms, balancer: { policy: random, latency: 1ms } }\n";
-        api = api.replace("services:\n", patient) + "    calls: [{ service: db }]\n";
-        Path live = folder.resolve("live");
-        PretendedLiveRun.write(file("scenario", HEAD + api + web), file("truth", "{}"), live, 0);
+    void timeoutsDoNotShortenTheWork() throws Exception {
+        String api = SERVICE.formatted("{ poisson: 100/s }", "{ exponential: 50ms }", "speed: 1", "random")
+                + "    caller: { timeout: 60ms }\n";
 
-        Done done = drydock("calibrate", live);
+        assertThat(check(api, "{}", 0)).contains("work");
+        assertThat(folder.resolve("model1.yaml"))
+                .content()
+                .containsPattern("work: \\{ exponential: (49\\.[89]|50)")
+                .containsPattern("work, [56]\\d % is in requests of sizes that were never timed")
+                .doesNotContain("nodes.disk.sync");
+    }
 
-        assertThat(done.status()).isZero();
-        assertThat(done.err().replaceAll("\\s+", " "))
-                .contains("services.api.work may be too short", "services.web.work may be too short")
-                .doesNotContain("services.db.work may be too short");
+    @Test
+    @Tag("simulation")
+    void workWhoseRarestRequestsMatterStaysAsItIs() throws Exception {
+        String work = "{ bimodal: { short: 1ms, long: 10s, share: 0.01% } }";
+
+        assertThat(check(SERVICE.formatted("{ poisson: 30/s }", work, "speed: 1", "random"), "{}", 0))
+                .containsExactly("latency");
+        assertThat(folder.resolve("model1.yaml")).content().contains("which are 50 % of the work");
     }
 
     @Test
@@ -273,11 +282,14 @@ class CalibrateTruthTest {
                     0);
             Path model = folder.resolve("model" + runs + ".yaml");
 
-            Done done = drydock("calibrate", live.folder().path(), "--out", model);
+            drydock("calibrate", live.folder().path(), "--out", model);
 
-            // One request is in progress when the speed changes.
-            assertThat(model).content().as(text).containsPattern("work: 10ms|(10ms, ){198}");
-            assertThat(done.err() + done.out()).containsIgnoringWhitespaces("may be off, because speeds vary");
+            assertThat(model).content().as(text).contains("work: 10ms");
+            String varying = text.replace("10ms", "{ exponential: 10ms }");
+            check(varying, "services: { api: { work: { exponential: 11ms }, balancer: { latency: 6ms } } }", 0);
+            assertThat(folder.resolve("model" + runs + ".yaml"))
+                    .content()
+                    .containsPattern("work: \\{ exponential: (10\\.[89]|11(\\.[01]|ms))");
         }
     }
 
@@ -298,20 +310,6 @@ class CalibrateTruthTest {
 
             assertThat(model).content().containsPattern("work: \\{ exponential: (49|50)(\\.\\d+)?ms");
         }
-    }
-
-    @Test
-    @Tag("simulation")
-    void aStallDoesNotStretchWorkThatWasNeverDrawn() throws Exception {
-        String work = "{ bimodal: { short: 5ms, long: 200ms, share: 1% } }";
-        String text = HEAD + SERVICE.formatted("{ poisson: 4/s }", work, "speed: 1", "random");
-        String stalls = "services: { api: { work: { bimodal: { short: 5ms, long: 9ms, share: 15% } } } }";
-        LiveFiles live =
-                PretendedLiveRun.write(file("scenario", text), file("truth", stalls), folder.resolve("live"), 0);
-
-        drydock("calibrate", live.folder().path(), "--out", folder.resolve("model.yaml"));
-
-        assertThat(folder.resolve("model.yaml")).content().containsPattern("(19|20)\\d(\\.\\d+)?ms]");
     }
 
     @Test
@@ -370,7 +368,6 @@ class CalibrateTruthTest {
     void requestsThatWaitForAConnectionAreNoHealthChecks() throws Exception {
         assertThat(check(SERVICE.formatted("{ poisson: 100/s }", "5ms", "speed: 1", "random, maxconn: 1"), "{}", 0))
                 .contains("work");
-        assertThat(folder.resolve("model1.yaml")).content().doesNotContain("leaves out");
     }
 
     @Test
@@ -384,12 +381,12 @@ class CalibrateTruthTest {
                     + "  db: { work: 1ms, servers: { cores: 9 }, balancer: { policy: random, latency: 1ms } }\n";
 
             assertThat(check(text, truth, 0)).containsExactly("work", "latency", "work", "latency");
-            assertThat(folder.resolve("model" + runs + ".yaml")).content().doesNotContain("leaves out");
             Path old = folder.resolve("old" + runs);
             PretendedLiveRun.write(folder.resolve("scenario.yaml"), folder.resolve("truth.yaml"), old, 0, true);
-            assertThat(drydock("calibrate", old).out())
-                    .containsPattern("work: .*40\\.[45]")
-                    .contains("are health checks");
+            Done estimated = drydock("calibrate", old);
+            assertThat(estimated.err()).containsIgnoringWhitespaces("work is only estimated");
+            assertThat(estimated.out())
+                    .containsPattern(servers.startsWith("speed") ? "work: 40\\.[45]" : "api.work is not in the model");
         }
     }
 
@@ -550,10 +547,7 @@ class CalibrateTruthTest {
         String web = SLOW.replace("services:\n  api", "  web");
         LiveFiles files = PretendedLiveRun.write(
                 file("scenario", HEAD + SLOW + web), file("truth", SLOW_TRUTH), folder.resolve("live"), 0);
-        List<Sampled> wrong = files.live().orElseThrow().sampled().stream()
-                .map(each -> each.stretched(each.subject().startsWith("web") ? 2 : 1))
-                .toList();
-        files.write(new LiveRecord("Simulator", List.of(), wrong, List.of(), List.of()));
+        addOverhead(files, "web", 110);
 
         assertThat(drydock("calibrate", files.folder().path()).err()).contains("less accurate: web.sojourn.p50");
     }
@@ -647,8 +641,6 @@ class CalibrateTruthTest {
         String drift = "drift: [{ at: 4s, speed: 0.9 }]";
         assertThat(check(SERVICE.formatted("{ poisson: 300/s }", "200us", drift, "random"), truth, 0))
                 .contains("work");
-        assertThat(folder.resolve("model1.yaml")).content().doesNotContain("leaves out");
-        assertThat(folder.resolve("model2.yaml")).content().containsPattern("work leaves out 4\\d\\.\\d %");
         for (String real : List.of(truth, truth.replace("200us", "100us").replace("10.1ms", "25ms"))) {
             assertThat(check(SERVICE.formatted("{ poisson: 300/s }", work, drift, "random"), real, 0))
                     .contains("work");
@@ -779,15 +771,13 @@ class CalibrateTruthTest {
 
     @Test
     @Tag("simulation")
-    void serversThatWorkedOnlyLiveAreFittedOrNamed() throws Exception {
+    void serversThatWorkedOnlyLiveAreFitted() throws Exception {
         for (String servers : List.of("speed: 1", "drift: [{ at: 4s, speed: 0.9 }]")) {
             String text = SERVICE.formatted("{ constant: 5/s }", "10ms", servers, "random");
 
             check(text.replace("count: 2", "count: 30"), "{}", 1);
 
-            assertThat(folder.resolve("model" + runs + ".yaml"))
-                    .content()
-                    .contains(servers.startsWith("speed") ? "# 40 service times" : "work leaves out");
+            assertThat(folder.resolve("model" + runs + ".yaml")).content().contains("# 40 service times");
         }
     }
 
@@ -929,6 +919,10 @@ class CalibrateTruthTest {
         String truth = "services: { api: { work: %s, balancer: { latency: 2.2ms } }, db: { work: 15ms } }"
                 .formatted(work.apply(10_000 + 1_500 * random.nextInt(3)));
         assertThat(check(scenario, truth, random.nextInt(2))).contains("work", "latency");
+
+        Path old = folder.resolve("old" + runs);
+        PretendedLiveRun.write(folder.resolve("scenario.yaml"), folder.resolve("truth.yaml"), old, 0, true);
+        checkModel(old, scenario);
     }
 
     private static String seed(SplittableRandom random) {
@@ -956,11 +950,15 @@ class CalibrateTruthTest {
 
     /** Calibrates, checks each fitted mean and the model's median latency, and returns the fitted keys. */
     private List<String> check(String text, String truthText, int luck) throws Exception {
-        Path scenario = file("scenario", HEAD + text);
-        Path truthFile = file("truth", truthText);
         Path live = folder.resolve("live" + ++runs);
+        PretendedLiveRun.write(file("scenario", HEAD + text), file("truth", truthText), live, luck);
+        return checkModel(live, text);
+    }
+
+    private List<String> checkModel(Path live, String text) throws Exception {
+        Path scenario = folder.resolve("scenario.yaml");
+        Path truthFile = folder.resolve("truth.yaml");
         Path modelFile = folder.resolve("model" + runs + ".yaml");
-        PretendedLiveRun.write(scenario, truthFile, live, luck);
 
         Done done = drydock("calibrate", live, "--out", modelFile);
 
@@ -972,13 +970,18 @@ class CalibrateTruthTest {
         Loaded model = PretendedLiveRun.load(scenario, modelFile);
         List<String> keys = new ArrayList<>();
         int noise = 0;
-        for (Matcher fitted = FITTED.matcher(Files.readString(modelFile)); fitted.find(); ) {
+        String written = Files.readString(modelFile);
+        for (Matcher fitted = FITTED.matcher(written); fitted.find(); ) {
             String key = fitted.group(2);
-            int service = Collections.frequency(keys, key);
+            String before = written.substring(0, fitted.start());
+            int service = IntStream.range(0, model.scenario().services().size())
+                    .filter(each -> before.contains("\n  " + model.scenario().services().get(each).name() + ":"))
+                    .max()
+                    .orElse(0);
             // Four standard errors, because the long search checks hundreds of means.
             int percent = 4 * Integer.parseInt(fitted.group(1));
             assertThat(mean(model.scenario(), key, service))
-                    .as("%s, luck %d, %s", key, luck, text)
+                    .as("%s of %s, %s", key, live.getFileName(), text)
                     .isCloseTo(mean(truth.scenario(), key, service), withinPercentage(percent));
             noise = Math.max(noise, percent);
             keys.add(key);

@@ -6,6 +6,7 @@ import dev.drydock.live.outcome.LiveRecords;
 import dev.drydock.live.process.Timings;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.record.FaultBand;
+import dev.drydock.record.LiveOverheads;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.LiveRecord.Kind;
 import dev.drydock.record.RunRecord;
@@ -29,17 +30,22 @@ import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.trial.Trials;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Writes the folder of a live run on a machine whose true model is known, by simulating that machine. */
 final class PretendedLiveRun implements ServiceWitness {
     static final Protocols PROTOCOLS = Protocols.builtIn();
     static final ScenarioLoader LOADER = new ScenarioLoader(PROTOCOLS);
+
+    private static final int DRAWS = 4_000;
 
     private final Scenario truth;
     private final Scenario plain;
@@ -47,10 +53,13 @@ final class PretendedLiveRun implements ServiceWitness {
     private final Map<String, Timings> timings = new TreeMap<>();
     private final Map<List<Integer>, Integer> servers = new HashMap<>();
     private final Map<List<Integer>, Long> arrivals = new HashMap<>();
+    private final Map<Integer, long[][]> draws = new HashMap<>();
+    private final LiveOverheads.Tally overheads;
     private final boolean old;
     private int chosen;
 
-    private PretendedLiveRun(Scenario truth, Scenario plain, long seed, boolean old) {
+    private PretendedLiveRun(Scenario truth, Scenario plain, long seed, boolean old, LiveOverheads.Tally overheads) {
+        this.overheads = overheads;
         this.old = old;
         this.truth = truth;
         this.plain = plain;
@@ -67,7 +76,7 @@ final class PretendedLiveRun implements ServiceWitness {
         return write(scenario, truth, out, luck, false);
     }
 
-    /** @param old true for a run of version 0.5, whose servers timed their health checks */
+    /** @param old true for a run of version 0.5, whose servers timed their health checks, and counted no overheads */
     static LiveFiles write(Path scenario, Path truth, Path out, int luck, boolean old) throws Mistakes {
         Done done = Done.drydock(
                 "run", scenario, "--model", truth, "--out", out, "--quiet", "--no-report", "--no-cure", "--jobs", 1);
@@ -83,18 +92,21 @@ final class PretendedLiveRun implements ServiceWitness {
                 .version(old ? "0.5.0" : run.version())
                 .build());
         List<LiveRecord> trials = new ArrayList<>();
+        LiveOverheads.Tally overheads = new LiveOverheads.Tally();
         for (int i = 0; i < run.variants().size(); i++) {
             for (TrialRecord trial : run.variants().get(i).trials()) {
                 trials.add(new PretendedLiveRun(
                                 real.variants().get(i).scenario(),
                                 plain.variants().get(i).scenario(),
                                 trial.seed() + i,
-                                old)
+                                old,
+                                overheads)
                         .measure(trial.seed() + luck));
             }
         }
         LiveFiles files = new LiveFiles(folder);
         files.write(LiveRecords.merged(trials));
+        files.write(old ? LiveOverheads.NONE : overheads.overheads());
         return files;
     }
 
@@ -198,6 +210,39 @@ final class PretendedLiveRun implements ServiceWitness {
         if (check ? old : !isTimedApart(spec)) {
             add(now, Kind.WORK, spec.name() + "-s" + (server + 1), Math.max(20_000, nanos));
         }
+        if (!check && isTimed(now)) {
+            long planned = planned(service, size);
+            overheads.add(spec.name(), planned, size - planned, 1);
+        }
+    }
+
+    /** Returns the scenario's work that has the same rank as this true work. */
+    private long planned(int service, long size) {
+        long[][] both = draws.computeIfAbsent(
+                service,
+                any -> Stream.of(truth, plain)
+                        .map(each -> sortedDraws(each.services().get(service).work()))
+                        .toArray(long[][]::new));
+        int from = below(both[0], size);
+        int equal = Math.max(1, below(both[0], size + 1) - from);
+        int rank = Math.min(DRAWS - 1, from + (int) (equal * random.nextDouble()));
+        return Math.round((double) size * both[1][rank] / Math.max(1, both[0][rank]));
+    }
+
+    private static long[] sortedDraws(Distribution work) {
+        RandomStream same = new RandomStream(1);
+        return LongStream.generate(() -> work.sample(same))
+                .limit(DRAWS)
+                .sorted()
+                .toArray();
+    }
+
+    private static int below(long[] sorted, long value) {
+        return (int) Arrays.stream(sorted).takeWhile(each -> each < value).count();
+    }
+
+    private boolean isTimed(long now) {
+        return now >= truth.measure().warmupNanos().orElseThrow();
     }
 
     private long draw(Optional<Distribution> times) {
@@ -205,7 +250,7 @@ final class PretendedLiveRun implements ServiceWitness {
     }
 
     private void add(long now, Kind kind, String subject, long nanos) {
-        if (now >= truth.measure().warmupNanos().orElseThrow()) {
+        if (isTimed(now)) {
             timings.computeIfAbsent(kind + subject, any -> new Timings(kind, subject))
                     .add(nanos);
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drydock.cli.Done;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.LiveCounters;
+import dev.drydock.record.LiveOverheads;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.TraceEvent;
@@ -133,7 +134,13 @@ class RunFolderPageTest {
     @Test
     void componentsOfStoredRecords() {
         Set<Class<?>> types = new LinkedHashSet<>();
-        Stream.of(RunRecord.class, LiveRecord.class, LiveCounters.class, LiveComparison.class, TraceEvent.class)
+        Stream.of(
+                        RunRecord.class,
+                        LiveRecord.class,
+                        LiveCounters.class,
+                        LiveOverheads.class,
+                        LiveComparison.class,
+                        TraceEvent.class)
                 .forEach(root -> collect(root, types));
 
         for (Class<?> type : types) {

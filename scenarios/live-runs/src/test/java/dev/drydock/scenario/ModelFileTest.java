@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.drydock.live.calibration.Calibration;
 import dev.drydock.live.calibration.ModelText;
+import dev.drydock.record.LiveOverheads;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.LiveRecord.Kind;
 import dev.drydock.record.LiveRecord.Sampled;
@@ -235,7 +236,9 @@ class ModelFileTest {
                 List.of(),
                 List.of());
         Calibration.Result fitted = Calibration.of(
-                live, new Calibration.Given(Optional.empty(), List.of(), times -> false, List.of(), Map.of(), false));
+                live,
+                LiveOverheads.NONE,
+                new Calibration.Given(Optional.empty(), List.of(), times -> false, List.of(), Map.of(), true, false));
         Files.writeString(folder.resolve("models/here.yaml"), ModelText.of(fitted, "a\nrun"));
         Nodes nodes = load().nodes().orElseThrow();
         assertThat(nodes.disk().sync().orElseThrow().mean()).isBetween(2.9e6, 3.1e6);

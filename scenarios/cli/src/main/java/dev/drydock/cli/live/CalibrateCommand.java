@@ -10,10 +10,12 @@ import dev.drydock.cli.terminal.StopsImmediately;
 import dev.drydock.live.calibration.Calibration;
 import dev.drydock.live.calibration.GroupCalibration;
 import dev.drydock.live.calibration.ModelText;
+import dev.drydock.live.calibration.PooledDurations;
 import dev.drydock.live.comparison.UnlikeRuns;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.Circumstance;
+import dev.drydock.record.LiveOverheads;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
@@ -24,6 +26,7 @@ import dev.drydock.report.wording.Quantities;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
+import dev.drydock.scenario.model.EstimatedOverheads;
 import dev.drydock.scenario.model.GroupLoads;
 import dev.drydock.scenario.model.ModelTrials;
 import dev.drydock.scenario.model.ModelTrials.Figure;
@@ -89,11 +92,13 @@ public final class CalibrateCommand implements Callable<Integer>, StopsImmediate
         LiveRecord live = RecordedScenario.live(folder);
         Protocols protocols = Protocols.builtIn();
         Loaded loaded = RecordedScenario.loaded(run, folder, folder, protocols);
+        LiveFiles files = new LiveFiles(folder);
         GroupCalibration group = new GroupCalibration(
-                new LiveFiles(folder).counters(),
+                files.counters(),
                 GroupLoads.of(loaded.variants(), protocols, each -> Console.warn(spec.commandLine(), each)),
                 run.command());
-        Calibration.Result result = Calibration.of(live, PlannedTimes.of(run, loaded, protocols), group);
+        LiveOverheads overheads = files.overheads().orElseGet(() -> estimated(run, live, loaded, protocols));
+        Calibration.Result result = Calibration.of(live, overheads, PlannedTimes.of(run, loaded), group);
         Circumstance.BUSY.of(run).ifPresent(busy -> Console.warn(spec.commandLine(), busy));
         run.warnings().forEach(each -> Console.warn(spec.commandLine(), each));
         run.variants().stream()
@@ -124,6 +129,17 @@ public final class CalibrateCommand implements Callable<Integer>, StopsImmediate
         }
         console.flush();
         return Exit.OK;
+    }
+
+    private LiveOverheads estimated(RunRecord run, LiveRecord live, Loaded loaded, Protocols protocols) {
+        if (PooledDurations.of(live.sampled(), LiveRecord.Kind.WORK).isEmpty()) {
+            return LiveOverheads.NONE;
+        }
+        Console.warn(
+                spec.commandLine(),
+                "The run has no " + LiveFiles.OVERHEADS + ", so work is only estimated: from servers that kept one"
+                        + " speed, and without stalls. Measure again for a full fit.");
+        return EstimatedOverheads.of(run, live, loaded, protocols);
     }
 
     /** Applies the model from a file, as {@code --model} will. */

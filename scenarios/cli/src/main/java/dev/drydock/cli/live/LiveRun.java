@@ -202,6 +202,7 @@ record LiveRun(
         LiveFiles live = new LiveFiles(files.files());
         seen.record().ifPresent(live::write);
         seen.counters().ifPresent(live::write);
+        live.write(seen.overheads());
         seen.writeConfigurations(live);
         live.write(seen.blocks(), record.warmupNanos(), record.durationNanos());
         Records.write(record, place.fingerprint(), runner.firstHistory(), files.files());

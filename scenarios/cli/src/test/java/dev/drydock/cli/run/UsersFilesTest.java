@@ -55,7 +55,7 @@ class UsersFilesTest {
             "fill run @group.yaml --out @out");
 
     private static final String READ_LATER =
-            "(simulated/)?(run.json|latencies.hlog)|live.json|counters.json|blocks.hlog|inputs.*|shards/.*";
+            "(simulated/)?(run.json|latencies.hlog)|live.json|counters.json|overheads.json|blocks.hlog|inputs.*|shards/.*";
 
     @TempDir
     private Path folder;

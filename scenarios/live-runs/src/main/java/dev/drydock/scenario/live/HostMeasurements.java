@@ -8,6 +8,7 @@ import dev.drydock.live.proxy.ProxySystem.Configuration;
 import dev.drydock.record.Circumstance;
 import dev.drydock.record.LatencyBlock;
 import dev.drydock.record.LiveCounters;
+import dev.drydock.record.LiveOverheads;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.TraceEvent;
 import dev.drydock.record.files.LiveFiles;
@@ -36,6 +37,7 @@ public final class HostMeasurements {
     private final Map<Integer, List<Configuration>> configurations = new TreeMap<>();
     private final DoubleSummaryStatistics javaCores = new DoubleSummaryStatistics();
     private List<TraceEvent> trace = List.of();
+    private LiveOverheads overheads = LiveOverheads.NONE;
 
     /** Index of the variant with this specification. The first trials of variants run in the order of the variants. */
     synchronized int variant(TrialSpec spec) {
@@ -50,6 +52,15 @@ public final class HostMeasurements {
 
     synchronized void counted(LiveCounters.Period period) {
         periods.add(period);
+    }
+
+    synchronized void worked(LiveOverheads ofTrial) {
+        overheads = LiveOverheads.sum(List.of(overheads, ofTrial));
+    }
+
+    /** The overheads of the servers' work in all trials. */
+    public synchronized LiveOverheads overheads() {
+        return overheads;
     }
 
     /** What the nodes of a group counted; empty if no trial had a steady period. */

@@ -209,6 +209,7 @@ public final class LiveTrials implements TrialRunner {
                     .toList();
             SteadyPeriod.of(seen.variant(spec), material, generators, collected.use(), cores)
                     .ifPresent(seen::counted);
+            seen.worked(collected.overheads());
             BusyMachine machine =
                     new BusyMachine(measurements, collected.use(), material.window(), medianLatency(outcome), cores);
             seen.add(measurements, machine, LatencyBlocks.of(seen.variant(spec), material));

@@ -1,39 +1,28 @@
 package dev.drydock.scenario.model;
 
 import dev.drydock.balance.caller.CallerOptions;
-import dev.drydock.engine.server.Discipline;
 import dev.drydock.live.calibration.Calibration.Given;
 import dev.drydock.live.calibration.Calibration.Service;
 import dev.drydock.live.plan.Delays;
-import dev.drydock.protocol.balance.Policy.Hears;
 import dev.drydock.record.Disruption;
 import dev.drydock.record.LiveRecord.Kind;
 import dev.drydock.record.LiveRecord.Sampled;
-import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.scenario.Nodes;
 import dev.drydock.scenario.PresetCosts;
-import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
-import dev.drydock.scenario.run.MeasuredLoad;
 import dev.drydock.sim.fault.Fault;
 import dev.drydock.sim.fault.FaultSpec;
 import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.random.RandomStream;
-import dev.drydock.sim.service.spec.ServerSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
-import dev.drydock.sim.service.spec.SpeedChanges;
 import dev.drydock.sim.service.spec.TrafficSpec;
-import dev.drydock.verdict.Variants;
 import java.util.Collections;
 import java.util.EnumMap;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -46,13 +35,11 @@ public final class PlannedTimes {
 
     private PlannedTimes() {}
 
-    /** Simulates the run's trials for the work of services, and reads the rest from its scenario and its faults. */
-    public static Given of(RunRecord run, Loaded loaded, Protocols protocols) {
-        SimulatedWork work = new SimulatedWork(run);
+    /** Reads that from its scenario and its faults. */
+    public static Given of(RunRecord run, Loaded loaded) {
         Map<Kind, String> parts = new EnumMap<>(Kind.class);
         for (int i = 0; i < run.variants().size(); i++) {
             Scenario scenario = loaded.variants().get(i).scenario();
-            run.variants().get(i).trials().forEach(trial -> work.add(scenario.trial(protocols), trial));
             scenario.nodes().ifPresent(nodes -> addParts(nodes, parts));
             if (scenario.network().links().stream()
                     .anyMatch(link -> link.oneWay().isPresent())) {
@@ -65,13 +52,16 @@ public final class PlannedTimes {
         return new Given(
                 loaded.scenario().network().jitter().map(PlannedTimes::delays),
                 loaded.scenario().services().stream()
-                        .map(service -> service(service, run, loaded, work))
+                        .map(service -> service(service, loaded))
                         .toList(),
                 stretched(run),
                 loaded.variants().stream()
                         .flatMap(variant -> variant.settings().keySet().stream())
                         .toList(),
                 parts,
+                loaded.variants().stream()
+                        .anyMatch(variant ->
+                                variant.scenario().nodes().flatMap(Nodes::group).isPresent()),
                 loaded.variants().stream().anyMatch(variant -> PresetCosts.applyTo(variant.scenario())));
     }
 
@@ -87,75 +77,26 @@ public final class PlannedTimes {
         return fault instanceof Fault.Network network && network.slower() > 1;
     }
 
-    private static Service service(ServiceSpec service, RunRecord run, Loaded loaded, SimulatedWork work) {
-        String name = service.name();
-        Set<String> faulted = new HashSet<>();
-        boolean traced = false;
-        boolean bySize = false;
-        boolean holds = false;
-        int variants = 0;
-        // 0 for a server whose times are not the service's own work at one speed.
-        Map<String, Double> speeds = new HashMap<>();
-        for (ServiceSpec each : loaded.variants().stream()
+    private static Service service(ServiceSpec service, Loaded loaded) {
+        List<ServiceSpec> variants = loaded.variants().stream()
                 .flatMap(variant -> variant.scenario().services().stream())
-                .filter(other -> other.name().equals(name))
-                .toList()) {
-            traced |= each.traffic().filter(TrafficSpec::containsWork).isPresent();
-            holds |= holdsRequests(each);
-            variants++;
-            bySize |= each.balancer().policies().stream()
-                    .anyMatch(policy -> policy.hears().contains(Hears.WORK));
-            List<ServerSpec> servers = each.servers().servers();
-            each.servers().faults().stream()
-                    .flatMap(fault -> fault.servers().candidates(servers).stream())
-                    .forEach(server -> faulted.add(SimulatedWork.process(name, server)));
-            for (int i = 0; i < servers.size(); i++) {
-                boolean steady = each.work().mean() == service.work().mean()
-                        && each.servers().discipline() == Discipline.FIFO
-                        && servers.get(i).changes().equals(SpeedChanges.NONE);
-                speeds.merge(
-                        SimulatedWork.process(name, i),
-                        steady ? servers.get(i).speed() : 0,
-                        (one, other) -> one.equals(other) ? one : 0);
-            }
-        }
-        boolean onlySome = speeds.entrySet().removeIf(each -> each.getValue() == 0 || faulted.contains(each.getKey()));
-        if ((onlySome && bySize) || repeatsWork(loaded)) {
-            // These servers may have got only small or only large requests, or the large ones more often.
-            speeds.clear();
-        }
-        String prefix = MeasuredLoad.prefix(loaded.scenario().services(), name);
+                .filter(other -> other.name().equals(service.name()))
+                .toList();
+        boolean traced =
+                variants.stream().flatMap(each -> each.traffic().stream()).anyMatch(TrafficSpec::containsWork);
         return new Service(
-                name,
+                service.name(),
                 traced ? Optional.empty() : Optional.of(delays(service.work())),
+                service.work().mean(),
                 service.balancer().latency().map(PlannedTimes::delays),
                 service.balancer().betweenZones().map(PlannedTimes::delays),
-                work.of(name),
-                work.sizes(name),
-                work.checks(name),
-                faulted,
-                work.timedEachAttempt(name, speeds.keySet()) ? speeds : Map.of(),
-                Variants.summaries(run, prefix + Measures.TIMED_OUT)
-                        .mapToDouble(share -> share.mean().value())
-                        .max()
-                        .orElse(0),
-                holds,
-                variants);
+                variants.stream().anyMatch(PlannedTimes::holdsRequests));
     }
 
     /** Returns true if requests can wait in the balancers, which time them from their arrival. */
     static boolean holdsRequests(ServiceSpec service) {
         return service.caller().orElse(null) instanceof CallerOptions options
                 && options.limit().filter(limit -> limit.queue() > 0).isPresent();
-    }
-
-    /** Returns true if a retry or a hedge can have the work of the first attempt, also in the services that it calls. */
-    private static boolean repeatsWork(Loaded loaded) {
-        return loaded.variants().stream()
-                .flatMap(variant -> variant.scenario().services().stream())
-                .filter(service -> !service.drawsAttempts())
-                .flatMap(service -> service.caller().stream())
-                .anyMatch(caller -> !(caller instanceof CallerOptions options) || options.mostAttempts() > 1);
     }
 
     static void addParts(Nodes nodes, Map<Kind, String> parts) {

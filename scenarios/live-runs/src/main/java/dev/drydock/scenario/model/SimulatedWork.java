@@ -1,6 +1,5 @@
 package dev.drydock.scenario.model;
 
-import dev.drydock.engine.balance.Decision;
 import dev.drydock.engine.balance.ServiceWitness;
 import dev.drydock.live.process.Timings;
 import dev.drydock.record.LiveRecord.Kind;
@@ -11,21 +10,25 @@ import dev.drydock.sim.service.spec.ServerSpec;
 import dev.drydock.sim.service.spec.ServicesSpec;
 import dev.drydock.trial.TrialSpec;
 import dev.drydock.trial.Trials;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Times the work of simulated servers as live ones time theirs. */
 final class SimulatedWork implements ServiceWitness {
-    private final Map<String, Map<String, Timings>> services = new TreeMap<>();
-    private final Map<String, Timings> sizes = new TreeMap<>();
-    private final Map<String, Long> attempts = new TreeMap<>();
-    private final Map<String, Long> checks = new TreeMap<>();
+    /** Shorter work is rounded too much to show a speed. */
+    private static final long TIMED_NANOS = 1_000;
+
+    private final Map<String, Server> servers = new TreeMap<>();
     private final Map<String, Long> requests = new TreeMap<>();
     private final boolean timesChecks;
     private ServicesSpec running;
     private long stoppedNanos;
+
+    /** A server's service times, and the speeds at which it did their work. */
+    record Server(String service, Timings times, DoubleSummaryStatistics speeds) {}
 
     SimulatedWork(RunRecord live) {
         // Before 0.6, live servers timed health checks as if they were requests.
@@ -42,55 +45,19 @@ final class SimulatedWork implements ServiceWitness {
         }
     }
 
-    /** Returns the times of a service, by the name of each server's process. */
-    Map<String, Sampled> of(String service) {
-        Map<String, Sampled> sampled = new TreeMap<>();
-        services.getOrDefault(service, Map.of()).forEach((process, times) -> sampled.put(process, times.sampled()));
-        return sampled;
+    /** Returns the server with this process, such as {@code api-s2}, if it has done any work. */
+    Optional<Server> of(String process) {
+        return Optional.ofNullable(servers.get(process));
     }
 
     /** Returns the times of the servers of all services. */
     List<Sampled> all() {
-        return services.keySet().stream()
-                .flatMap(service -> of(service).values().stream())
-                .toList();
-    }
-
-    /** Returns the amounts of work behind those times. */
-    Map<String, Sampled> sizes(String service) {
-        Map<String, Sampled> sampled = of(service);
-        sampled.replaceAll((process, times) -> sizes.get(process).sampled());
-        return sampled;
-    }
-
-    /** Returns true if the times are those of the attempts, within 1 %: none cancelled, and no health checks. */
-    boolean timedEachAttempt(String service, Set<String> processes) {
-        long timed = of(service).values().stream()
-                .filter(each -> processes.contains(each.subject()))
-                .mapToLong(Sampled::count)
-                .sum();
-        long sent = processes.stream()
-                .mapToLong(each -> attempts.getOrDefault(each, 0L))
-                .sum();
-        return 100 * Math.abs(sent - timed) <= timed;
-    }
-
-    /** Returns the share of each process's times that are those of health checks. */
-    Map<String, Double> checks(String service) {
-        Map<String, Double> shares = new TreeMap<>();
-        of(service)
-                .forEach((process, times) ->
-                        shares.put(process, (double) checks.getOrDefault(process, 0L) / (double) times.count()));
-        return shares;
+        return servers.values().stream().map(each -> each.times().sampled()).toList();
     }
 
     /** Returns the number of requests that have reached the balancers of a service in all trials so far. */
     long requests(String service) {
         return requests.getOrDefault(service, 0L);
-    }
-
-    static String process(String service, int server) {
-        return service + "-" + ServerSpec.name(server);
     }
 
     private boolean isTimed(long now) {
@@ -105,22 +72,16 @@ final class SimulatedWork implements ServiceWitness {
     }
 
     @Override
-    public void decided(long now, int service, int request, Decision decision) {
-        if (isTimed(now)) {
-            attempts.merge(process(running.services().get(service).name(), decision.chosen()), 1L, Long::sum);
-        }
-    }
-
-    @Override
     public void worked(long now, int service, int server, long nanos, long size, boolean check) {
         if (isTimed(now) && (timesChecks || !check)) {
             String name = running.services().get(service).name();
-            checks.merge(process(name, server), check ? 1L : 0L, Long::sum);
-            services.computeIfAbsent(name, any -> new TreeMap<>())
-                    .computeIfAbsent(process(name, server), process -> new Timings(Kind.WORK, process))
-                    .add(nanos);
-            sizes.computeIfAbsent(process(name, server), process -> new Timings(Kind.WORK, process))
-                    .add(size);
+            Server worker = servers.computeIfAbsent(
+                    name + "-" + ServerSpec.name(server),
+                    process -> new Server(name, new Timings(Kind.WORK, process), new DoubleSummaryStatistics()));
+            worker.times().add(nanos);
+            if (size >= TIMED_NANOS) {
+                worker.speeds().accept((double) size / (double) nanos);
+            }
         }
     }
 }

@@ -47,6 +47,7 @@ class ClientReportsTest {
                 List.of(),
                 null,
                 null,
+                null,
                 List.of(),
                 OptionalLong.empty(),
                 List.of(),

@@ -109,6 +109,7 @@ class LiveTrialPlanTest {
                 List.of(),
                 null,
                 null,
+                null,
                 List.of(),
                 OptionalLong.of(stoppedAtSecond * 1_000_000_000L),
                 List.of(),

@@ -92,6 +92,7 @@ final class RecordedAsLive extends NotedNodes {
                 List.of(),
                 null,
                 null,
+                null,
                 Stream.concat(faults.missing().stream(), failedTasks()).toList(),
                 OptionalLong.empty(),
                 List.of(),

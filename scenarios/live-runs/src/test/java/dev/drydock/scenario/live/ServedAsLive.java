@@ -103,6 +103,7 @@ final class ServedAsLive implements ServiceWitness {
                 List.of(),
                 null,
                 null,
+                null,
                 faults.values().stream()
                         .flatMap(each -> each.tooLate().stream())
                         .toList(),

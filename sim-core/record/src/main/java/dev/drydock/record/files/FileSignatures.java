@@ -46,6 +46,7 @@ final class FileSignatures {
             new Signature("live.json", "\\{\\s*\"engine\": .*\\s*\"means\":", ""),
             new Signature("blocks.hlog", "#\\[Histogram log format", LiveFiles.LIVE),
             new Signature("counters.json", "\\{\\s*\"periods\":", LiveFiles.LIVE),
+            new Signature("overheads.json", "\\{\\s*\"overheads\":", LiveFiles.LIVE),
             new Signature("comparison.json", "\\{\\s*\"confidence\":", LiveFiles.LIVE),
             new Signature("v\\d+-b.*|prometheus.yml|dashboard.json", "(?s).{0,40}" + MonitorFiles.MARK, ""),
             new Signature("openmetrics.txt", "(?s)# TYPE .*job=\"drydock\"|# EOF\\n\\z", ""),

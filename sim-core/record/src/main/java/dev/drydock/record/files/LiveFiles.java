@@ -3,6 +3,7 @@ package dev.drydock.record.files;
 import dev.drydock.record.LatencyBlock;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.LiveCounters;
+import dev.drydock.record.LiveOverheads;
 import dev.drydock.record.LiveRecord;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -33,6 +34,7 @@ import tools.jackson.databind.JsonNode;
  * <tr><td>{@value #BLOCKS}</td><td>latencies of parts of trials, in HdrHistogram's log format, tagged
  * {@code v1/t1/write} and so on</td></tr>
  * <tr><td>{@value #COUNTERS}</td><td>the {@link LiveCounters} of a group</td></tr>
+ * <tr><td>{@value #OVERHEADS}</td><td>the {@link LiveOverheads} of servers</td></tr>
  * <tr><td>{@value #PROXY}</td><td>a folder with the configurations of real proxies</td></tr>
  * <tr><td>{@value #SIMULATED}</td><td>the folder of the same scenario's simulated run</td></tr>
  * <tr><td>{@value #COMPARISON}</td><td>the {@link LiveComparison} of both</td></tr>
@@ -42,6 +44,7 @@ public record LiveFiles(RunFolder folder) {
     public static final String LIVE = "live.json";
     public static final String BLOCKS = "blocks.hlog";
     public static final String COUNTERS = "counters.json";
+    public static final String OVERHEADS = "overheads.json";
     public static final String PROXY = "proxy";
     public static final String SIMULATED = "simulated";
     public static final String COMPARISON = "comparison.json";
@@ -79,6 +82,17 @@ public record LiveFiles(RunFolder folder) {
      */
     public void write(LiveCounters counters) {
         writeJson(COUNTERS, counters);
+    }
+
+    /**
+     * Writes {@value #OVERHEADS}, unless there are none.
+     *
+     * @throws RecordFileException if it cannot be written
+     */
+    public void write(LiveOverheads overheads) {
+        if (!overheads.equals(LiveOverheads.NONE)) {
+            writeJson(OVERHEADS, overheads);
+        }
     }
 
     /**
@@ -161,6 +175,15 @@ public record LiveFiles(RunFolder folder) {
      */
     public LiveCounters counters() {
         return readJson(COUNTERS, LiveCounters.class, tree -> {}).orElse(new LiveCounters(List.of()));
+    }
+
+    /**
+     * Reads {@value #OVERHEADS}; empty if the file does not exist.
+     *
+     * @throws RecordFileException if it cannot be read or is damaged
+     */
+    public Optional<LiveOverheads> overheads() {
+        return readJson(OVERHEADS, LiveOverheads.class, tree -> {});
     }
 
     /**

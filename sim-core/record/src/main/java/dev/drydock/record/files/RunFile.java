@@ -33,7 +33,7 @@ public enum RunFile {
             MonitorFiles.TARGETS,
             MonitorFiles.TOKEN,
             MonitorFiles.DASHBOARD),
-    LIVE("", LiveFiles.LIVE, LiveFiles.BLOCKS, LiveFiles.COUNTERS),
+    LIVE("", LiveFiles.LIVE, LiveFiles.BLOCKS, LiveFiles.COUNTERS, LiveFiles.OVERHEADS),
     PROXY(LiveFiles.PROXY, Pattern.compile("v\\d+-b\\d+-[^/]+")),
     COMPARISON("", LiveFiles.COMPARISON),
     SIMULATED(
