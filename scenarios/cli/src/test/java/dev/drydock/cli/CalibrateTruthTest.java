@@ -975,7 +975,8 @@ class CalibrateTruthTest {
             String key = fitted.group(2);
             String before = written.substring(0, fitted.start());
             int service = IntStream.range(0, model.scenario().services().size())
-                    .filter(each -> before.contains("\n  " + model.scenario().services().get(each).name() + ":"))
+                    .filter(each -> before.contains(
+                            "\n  " + model.scenario().services().get(each).name() + ":"))
                     .max()
                     .orElse(0);
             // Four standard errors, because the long search checks hundreds of means.

@@ -28,9 +28,6 @@ public final class Steps {
     /** The significance level is this divided by the number of values so far, because each is a chance of a false step. */
     private static final double CHANCE = 0.01;
 
-    /** Number of values with which the end of a level is compared. */
-    private static final int NEAR = 23;
-
     /** A series is quiet if its step is this many times its usual move from one value to the next. */
     public static final int QUIET = 6;
 
@@ -199,59 +196,8 @@ public final class Steps {
                         .toArray());
     }
 
-    private static double median(double[] values, int from, int until) {
+    static double median(double[] values, int from, int until) {
         return new Median().evaluate(values, from, until - from);
-    }
-
-    /** Returns true if there may be further steps: the newest level is short and uneven, or an end of any level stands out. */
-    public static boolean mayHide(double[] values, List<Step> steps, double margin) {
-        double[] level = values;
-        for (int i = 0; i <= steps.size(); i++) {
-            int until = i < steps.size() ? steps.get(i).at() : values.length;
-            level = Arrays.copyOfRange(values, i == 0 ? 0 : steps.get(i - 1).at(), until);
-            int rest = level.length - SHORTEST + 1;
-            int near = Math.min(rest, NEAR);
-            if (rest >= SHORTEST
-                    && (endsApart(level, margin)
-                            || standsOut(level[0], level[1], level, SHORTEST - 1, near, margin)
-                            || standsOut(values[until - 1], values[until - 2], level, rest - near, near, margin))) {
-                return true;
-            }
-        }
-        return level.length <= 3 * SHORTEST && StatUtils.max(level) > (1 + 3 * margin) * StatUtils.min(level);
-    }
-
-    /** Returns true if the last values of a level are below an earlier run of values, by more than the margin and the noise. */
-    private static boolean endsLower(double[] logs, double least) {
-        int last = logs.length - SHORTEST;
-        double high = StatUtils.max(logs, last, SHORTEST) + Math.max(least, QUIET * usualMove(logs, 0, logs.length));
-        return IntStream.range(0, last).anyMatch(at -> StatUtils.min(logs, at, SHORTEST) > high);
-    }
-
-    /**
-     * Returns true if the last values of a level are all above its usual value, most by more than the margin. Where excursions have
-     * raised that value, the lowest ones show the level, but noise must then be allowed for.
-     */
-    private static boolean endsHigher(double[] logs, double least) {
-        int last = logs.length - SHORTEST;
-        double low = StatUtils.min(logs, last, SHORTEST);
-        double usual = median(logs, 0, last);
-        double lowest = Arrays.stream(logs).sorted().toArray()[SHORTEST - 1];
-        return (low > usual && median(logs, last, logs.length) - usual > least)
-                || low - lowest > Math.max(least, QUIET * usualMove(logs, 0, logs.length) / 2);
-    }
-
-    private static boolean endsApart(double[] level, double margin) {
-        double[] logs = Arrays.stream(level).map(FastMath::log).toArray();
-        return endsHigher(logs, FastMath.log1p(margin)) || endsLower(logs, FastMath.log1p(margin));
-    }
-
-    /** Returns true if the value at an end is far beyond a part of its level, or beyond it together with its neighbour. */
-    private static boolean standsOut(double end, double next, double[] level, int from, int length, double margin) {
-        double low = StatUtils.min(level, from, length);
-        double high = StatUtils.max(level, from, length);
-        return Math.max(end / high, low / end) > 1 + 3 * margin
-                || Math.max(Math.min(end, next) / high, low / Math.max(end, next)) > 1 + margin;
     }
 
     /** Returns the probability of such a difference by chance. Few values need a t-test, which sees how far apart they are. */

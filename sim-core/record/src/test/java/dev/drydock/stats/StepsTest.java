@@ -61,9 +61,9 @@ class StepsTest {
             List<Steps.Step> steps = Steps.of(values, MARGIN);
 
             if (steps.stream().noneMatch(step -> step.at() == 20)) {
-                assertThat(Steps.mayHide(values, steps, MARGIN))
+                assertThat(StepFit.explains(steps, values, MARGIN))
                         .as("seed %d: %s", seed, steps)
-                        .isTrue();
+                        .isFalse();
                 doubted++;
             }
         }

@@ -20,9 +20,6 @@ final class NoisySteps {
     /** A jump of this many times the third-highest noise counts, however high the two highest are. */
     private static final int FAR = 5;
 
-    /** The share of a step that its first value must show. */
-    private static final double SHOWN = 0.4;
-
     private NoisySteps() {}
 
     /** Finds steps in times. {@link Excursions} are left out, unless that loses a slowdown. */
@@ -36,22 +33,6 @@ final class NoisySteps {
                 .filter(step -> !excursions.resemble(step) || steps.stream().anyMatch(each -> each.at() == step.at()))
                 .toList();
         return slowdowns(without) >= Math.max(1, slowdowns(steps)) ? without : steps;
-    }
-
-    /** Returns true if times may have further steps, also beneath {@link Excursions}, or a step may belong to another build. */
-    static boolean mayHide(double[] values, List<Step> steps, double margin) {
-        Excursions excursions = new Excursions(values, margin);
-        return Steps.mayHide(values, steps, margin)
-                || steps.stream().anyMatch(step -> isFaint(step, values, margin))
-                || (!excursions.isEmpty()
-                        && (Steps.mayHide(excursions.levelled(), steps, margin)
-                                || slowdowns(lasting(excursions.levelled(), margin)) > slowdowns(steps)));
-    }
-
-    /** Returns true if a step has shrunk below the margin since it was found, or its first value hardly shows it. */
-    private static boolean isFaint(Step step, double[] values, double margin) {
-        return Math.abs(FastMath.log1p(step.change())) < FastMath.log1p(margin)
-                || (values[step.at()] / values[step.at() - 1] - 1) / step.change() < SHOWN;
     }
 
     private static long slowdowns(List<Step> steps) {

@@ -6,6 +6,7 @@ import dev.drydock.regression.ComparedBenchmark.Change;
 import dev.drydock.regression.decision.Series;
 import dev.drydock.regression.history.Curve.Point;
 import dev.drydock.stats.Samples;
+import dev.drydock.stats.StepFit;
 import dev.drydock.stats.Steps;
 import dev.drydock.stats.Steps.Step;
 import java.util.ArrayList;
@@ -245,6 +246,6 @@ final class TimeLevels implements Levels {
                 untimed
                         || unclear
                         || bridged.contains(scale.getFirst().reference)
-                        || NoisySteps.mayHide(values, steps, margin));
+                        || !StepFit.explains(steps, values, margin));
     }
 }

@@ -1,0 +1,81 @@
+package dev.drydock.regression.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drydock.stats.StepFit;
+import dev.drydock.stats.Steps;
+import dev.drydock.stats.Steps.Step;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Counts the wrong answers about noisy times with up to two steps of 5 % or more. docs/regressions.md states these rates. */
+class StepErrorsTest {
+    private static final double MARGIN = 0.03;
+    private static final int HISTORIES = 2_000;
+
+    @ParameterizedTest
+    @CsvSource({
+        "0.002, 0, 0, 0",
+        "0.002, 3, 0, 0.7",
+        "0.01, 0, 0.001, 0.06",
+        "0.01, 3, 0.001, 0.7",
+        "0.02, 0, 0.02, 0.5",
+        "0.02, 3, 0.02, 0.8"
+    })
+    void aWrongAnswerIsMarkedAsTooFew(double noise, int mostReverted, double mostWrong, double mostMarked) {
+        SplittableRandom random = new SplittableRandom(1);
+        int wrong = 0;
+        int marked = 0;
+        for (int i = 0; i < HISTORIES; i++) {
+            List<Double> truth = new ArrayList<>();
+            List<Integer> planted = new ArrayList<>();
+            double level = 1;
+            for (int left = random.nextInt(3); left >= 0; left--) {
+                double factor = random.nextBoolean() ? random.nextDouble(1.05, 1.1) : random.nextDouble(1.1, 2);
+                double next = random.nextInt(4) == 0 ? level / factor : level * factor;
+                truth.addAll(level(level, next, random.nextInt(mostReverted + 1), random));
+                if (left > 0) {
+                    planted.add(truth.size());
+                }
+                level = next;
+            }
+            double[] times = truth.stream()
+                    .mapToDouble(time -> time * (1 + noise * random.nextGaussian()))
+                    .toArray();
+
+            List<Step> steps = NoisySteps.ofTimes(times, MARGIN);
+
+            if (!StepFit.explains(steps, times, MARGIN)) {
+                marked++;
+            } else if (!steps.stream().map(Step::at).toList().equals(planted)) {
+                wrong++;
+            }
+        }
+        assertThat((double) wrong / HISTORIES).as("wrong").isLessThanOrEqualTo(mostWrong);
+        assertThat((double) marked / HISTORIES).as("marked").isLessThanOrEqualTo(mostMarked);
+    }
+
+    /** Returns a level with changes that are soon reverted, some of them to the next level. */
+    private static List<Double> level(double level, double next, int reverted, SplittableRandom random) {
+        List<Double> times = new ArrayList<>(Collections.nCopies(random.nextInt(Steps.SHORTEST, 25), level));
+        TreeSet<Integer> places = new TreeSet<>();
+        random.ints(reverted, 1, times.size()).forEach(places::add);
+        for (int at : places.descendingSet()) {
+            double[] heights = {
+                next,
+                level * random.nextDouble(1.05, 1.2),
+                level * random.nextDouble(1.2, 3),
+                level / random.nextDouble(1.05, 1.5)
+            };
+            times.addAll(
+                    at,
+                    Collections.nCopies(random.nextInt(1, Steps.SHORTEST), heights[random.nextInt(heights.length)]));
+        }
+        return times;
+    }
+}
