@@ -8,6 +8,9 @@ final class Job {
     final Exchange exchange;
 
     final long arrived;
+    /** When the server first looked at it, which a pause delays. */
+    long read;
+
     final int priority;
     final long deadline;
     /** True if the client wants to know when work on it begins. */
@@ -55,6 +58,8 @@ final class Job {
         CALLING,
         /** Waits for its calls, and no longer counts as at the server. */
         AWAY,
+        /** Arrived during a pause, which has not ended. */
+        UNREAD,
         /** Accepted and never answered. */
         HELD,
         GONE
@@ -83,6 +88,7 @@ final class Job {
         this.deadline = deadline;
         this.tellsBegin = tellsBegin;
         this.arrived = arrived;
+        this.read = arrived;
     }
 
     /** Creates a job for the cost of a probe. */

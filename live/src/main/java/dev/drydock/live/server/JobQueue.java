@@ -31,6 +31,7 @@ final class JobQueue {
     private final Listener listener;
     private final Set<Job> running = new LinkedHashSet<>();
     private final Set<Job> held = new LinkedHashSet<>();
+    private final Set<Job> unread = new LinkedHashSet<>();
     private final Set<Job> away = new LinkedHashSet<>();
     private final Occupancy occupancy;
     private final LoadMeter meter;
@@ -61,6 +62,9 @@ final class JobQueue {
 
         /** A job must be answered, unless the server is down. */
         void left(Job job, Ended ended);
+
+        /** A job that arrived during a pause will never be answered. */
+        default void held(Job job) {}
 
         /** The answer to a job is lost. */
         default void lost(Job job) {}
@@ -101,12 +105,21 @@ final class JobQueue {
      * it.
      */
     void arrive(Job job) {
+        if (condition.paused() && !condition.down() && !condition.refuses() && !condition.unreachable()) {
+            // A resumed process reads its backlog before it is told which faults hold now.
+            enter(job);
+            job.state = Job.State.UNREAD;
+            unread.add(job);
+            return;
+        }
         switch (condition.receive(random)) {
-            case REFUSED -> leave(job, Ended.REJECTED);
+            case REFUSED -> turnAway(job, Ended.REJECTED);
             case FAILED -> {
-                count(job);
-                reportIfIdle();
-                leave(job, Ended.FAILED);
+                if (job.state != Job.State.UNREAD) {
+                    count(job);
+                    reportIfIdle();
+                }
+                turnAway(job, Ended.FAILED);
             }
             case HELD -> {
                 enter(job);
@@ -117,19 +130,40 @@ final class JobQueue {
             case USUAL -> {
                 if (intake.admits(waiting.size(), running.size(), job.deadline, world.now())) {
                     enter(job);
+                    job.state = Job.State.WAITING;
                     admit(job);
                 } else {
-                    leave(job, Ended.REJECTED);
+                    turnAway(job, Ended.REJECTED);
                 }
             }
         }
     }
 
+    /** Handles the jobs that arrived during a pause. */
+    private void readBacklog() {
+        List<Job> backlog = List.copyOf(unread);
+        unread.clear();
+        for (Job job : backlog) {
+            job.read = world.now();
+            arrive(job);
+            if (job.state == Job.State.HELD) {
+                listener.held(job);
+            }
+        }
+    }
+
+    private void turnAway(Job job, Ended ended) {
+        if (job.state == Job.State.UNREAD) {
+            exit(job);
+        }
+        leave(job, ended);
+    }
+
     private void enter(Job job) {
-        occupancy.enter(world.now());
-        count(job);
-        if (job.isCost()) {
-            probeCosts++;
+        if (job.state != Job.State.UNREAD) {
+            occupancy.enter(world.now());
+            count(job);
+            probeCosts += job.isCost() ? 1 : 0;
         }
         job.beside = requests();
     }
@@ -150,7 +184,7 @@ final class JobQueue {
     }
 
     private boolean serves(Job job) {
-        return intake.serves(job.arrived, waiting.size(), job.deadline, world.now());
+        return intake.serves(job.read, waiting.size(), job.deadline, world.now());
     }
 
     private void begin(Job job) {
@@ -183,7 +217,7 @@ final class JobQueue {
     private void finish(Job job, Ended ended) {
         List<Job> refused = release(job);
         exit(job);
-        intake.served(job.arrived, world.now());
+        intake.served(job.read, world.now());
         if (job.calls != null && !part.calls().holdsCore()) {
             job.state = Job.State.AWAY;
             away.add(job);
@@ -231,7 +265,7 @@ final class JobQueue {
         if (job.isCost()) {
             probeCosts--;
         }
-        if (job.state == Job.State.WAITING || job.state == Job.State.HELD) {
+        if (job.state == Job.State.WAITING || job.state == Job.State.HELD || job.state == Job.State.UNREAD) {
             job.waited = world.now() - job.arrived;
         }
         job.state = Job.State.GONE;
@@ -268,8 +302,8 @@ final class JobQueue {
                 refused = release(job);
                 exit(job);
             }
-            case HELD -> {
-                if (held.remove(job)) {
+            case HELD, UNREAD -> {
+                if (held.remove(job) || unread.remove(job)) {
                     exit(job);
                 }
             }
@@ -302,6 +336,9 @@ final class JobQueue {
             forgotten.forEach(this::exit);
         }
         speedChanged();
+        if (!next.paused()) {
+            readBacklog();
+        }
         if (idleUnreported) {
             reportIfIdle();
         }
@@ -315,6 +352,7 @@ final class JobQueue {
         }
         all.addAll(running);
         all.addAll(held);
+        all.addAll(unread);
         all.addAll(away);
         for (Job job : all) {
             if (job.calls != null) {
@@ -395,7 +433,8 @@ final class JobQueue {
 
     /** Returns how long the server needs at its usual speed for everything it holds, in nanoseconds. */
     long backlogNanos() {
-        double work = waiting.work();
+        double work =
+                waiting.work() + unread.stream().mapToDouble(job -> job.work).sum();
         for (Job job : running) {
             work += cores.left(job);
         }

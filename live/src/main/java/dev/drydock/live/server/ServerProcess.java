@@ -300,15 +300,20 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
         }
     }
 
+    @Override
+    public void held(Job job) {
+        if (open.contains(job)) {
+            neverAnswer(job);
+        }
+    }
+
     /** A caller with a deadline will give the request up, but need not say so. */
     @Override
     public void lost(Job job) {
         if (job.deadline != Long.MAX_VALUE || job.replaced) {
             wasted(job);
         }
-        if (open.contains(job)) {
-            neverAnswer(job);
-        }
+        held(job);
     }
 
     private void probe(Exchange exchange) throws HttpException {

@@ -275,9 +275,8 @@ class ServerQueueContractTest {
     }
 
     private static Step step(long now, int tag, List<Trouble> troubles, RandomStream random) {
-        // A live server is frozen as a process, so nothing reaches its queue then. Only the simulation models what the
-        // kernel holds.
-        int what = troubles.contains(new Trouble.Pause()) ? 17 + random.nextInt(3) : random.nextInt(20);
+        // A frozen process hears of no cancellation and no probe.
+        int what = troubles.contains(new Trouble.Pause()) ? (17 + random.nextInt(5)) % 20 : random.nextInt(20);
         if (what < 13) {
             long work = 1 + (long) (random.nextExponential() * MILLI);
             int priority = random.nextInt(3);
