@@ -2,14 +2,14 @@ package dev.drydock.stats;
 
 import dev.drydock.stats.Steps.Step;
 import java.util.Arrays;
-import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.function.DoubleUnaryOperator;
 import java.util.stream.IntStream;
+import org.apache.commons.math3.stat.StatUtils;
 import org.apache.commons.math3.util.FastMath;
 
 /**
- * Checks whether steps explain a series: each level is flat and well known, and each border is sharp. It does not depend on
+ * Checks whether steps explain a series: each level is flat, and each border is sharp. It does not depend on
  * how the steps were found, so a step that a search missed or misplaced fails it.
  */
 public final class StepFit {
@@ -19,10 +19,7 @@ public final class StepFit {
     /** Running medians of pure noise rarely differ by this many of its usual moves. */
     private static final double NOISE = 2.5;
 
-    /** Two halves of a level with n values can be compared to within this many usual moves, divided by the root of n. */
-    private static final double HALVES = 4;
-
-    /** A single value at the end of a level may begin another one if it is this many margins away. */
+    /** A level that is too short to show its noise must differ from its neighbours by this many margins. */
     private static final int FAR = 3;
 
     /** The two values at a border may show this share of the way to the other level. */
@@ -48,26 +45,36 @@ public final class StepFit {
         return true;
     }
 
+    /** A value at either end may be the only sign of another level, so it is never taken for an outlier. */
     private static boolean isFlat(double[] level, double least) {
-        if (level.length < 2) {
+        int last = level.length - 1;
+        if (last < 1) {
             return true;
         }
-        double move = Steps.usualMove(level, 0, level.length);
-        double tolerance = Math.max(least, NOISE * move);
-        DoubleSummaryStatistics medians = IntStream.range(0, level.length)
+        double tolerance = Math.max(least, NOISE * Steps.usualMove(level, 0, level.length));
+        double[] medians = IntStream.rangeClosed(0, last)
                 .mapToDouble(at -> around(level, at))
-                .summaryStatistics();
-        int last = level.length - 1;
-        return HALVES * move / Math.sqrt(level.length) <= least
-                && medians.getMax() - medians.getMin() <= tolerance
-                && !strays(level[0], level[1], around(level, 0), least, tolerance)
-                && !strays(level[last], level[last - 1], around(level, last), least, tolerance);
+                .toArray();
+        double[] tamed = IntStream.rangeClosed(0, last)
+                .mapToDouble(at -> Math.clamp(level[at], medians[at] - tolerance, medians[at] + tolerance))
+                .toArray();
+        return tamed[0] == level[0]
+                && tamed[last] == level[last]
+                && StatUtils.max(medians) - StatUtils.min(medians) <= tolerance
+                && widestSplit(tamed) <= least;
     }
 
-    /** Returns true if the value at an end is far from its level, or clearly off it together with its neighbour. */
-    private static boolean strays(double end, double next, double level, double least, double tolerance) {
-        return Math.abs(end - level) > Math.max(FAR * least, tolerance)
-                || Math.max(Math.min(end, next) - level, level - Math.max(end, next)) > tolerance;
+    /** Returns the largest difference between the means before and after any place. */
+    private static double widestSplit(double[] level) {
+        int side = Math.min(Steps.SHORTEST, level.length / 2);
+        double all = StatUtils.sum(level);
+        double before = StatUtils.sum(level, 0, side);
+        double widest = 0;
+        for (int at = side; at <= level.length - side; at++) {
+            widest = Math.max(widest, Math.abs((all - before) / (level.length - at) - before / at));
+            before += level[at];
+        }
+        return widest;
     }
 
     /** Returns true if the levels differ by the margin, and no value near their border is at the other one. */
@@ -77,7 +84,7 @@ public final class StepFit {
         double from = around(before, first);
         double size = around(after, until - 1) - from;
         DoubleUnaryOperator share = log -> (log - from) / size;
-        return Math.abs(size) >= least
+        return Math.abs(size) >= (Math.min(before.length, after.length) < Steps.SHORTEST ? FAR : 1) * least
                 && share.applyAsDouble(before[before.length - 1]) <= BLUR
                 && share.applyAsDouble(after[0]) >= 1 - BLUR
                 && Arrays.stream(before, first, before.length).map(share).noneMatch(each -> Math.abs(each - 1) < 0.5)

@@ -15,7 +15,7 @@ final class Excursions {
     private final double[] levelled;
     private final double margin;
 
-    /** The logarithm of each one's first value, by its index. */
+    /** The logarithm of each one's first value, by the index at which it is over. */
     private final NavigableMap<Integer, Double> reached = new TreeMap<>();
 
     Excursions(double[] values, double margin) {
@@ -26,7 +26,7 @@ final class Excursions {
             int length = lengthAt(logs, at, this.margin);
             if (length > 0) {
                 Arrays.fill(levelled, at, at + length, (values[at - 1] + values[at + length]) / 2);
-                reached.put(at, logs[at]);
+                reached.put(at + length, logs[at]);
                 at += length;
             }
         }
@@ -41,14 +41,15 @@ final class Excursions {
         return levelled;
     }
 
-    /** Returns true if several nearby ones go to either side of a step. The benchmark may then just have two usual times. */
+    /**
+     * Returns true if one goes to either side of a step. The benchmark may then just have two usual times. Those that end
+     * after the step is complete have no say, or a further slowdown could undo the step.
+     */
     boolean resemble(Step step) {
         double before = FastMath.log(levelled[step.at() - 1]);
         double after = FastMath.log(levelled[step.at()]);
-        return reached.subMap(step.at() - NEAR, step.at() + NEAR).values().stream()
-                        .filter(each -> Math.min(Math.abs(each - before), Math.abs(each - after)) <= margin)
-                        .count()
-                > 1;
+        return reached.subMap(step.at() - NEAR, step.at() + Steps.SHORTEST).values().stream()
+                .anyMatch(each -> Math.min(Math.abs(each - before), Math.abs(each - after)) <= margin);
     }
 
     /** Returns the number of values from an index on that leave the level far behind, if the next one is back; otherwise 0. */

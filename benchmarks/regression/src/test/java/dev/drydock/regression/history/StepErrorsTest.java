@@ -6,10 +6,12 @@ import dev.drydock.stats.StepFit;
 import dev.drydock.stats.Steps;
 import dev.drydock.stats.Steps.Step;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import org.apache.commons.math3.stat.StatUtils;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,14 +22,17 @@ class StepErrorsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "0.002, 0, 0, 0",
-        "0.002, 3, 0, 0.7",
-        "0.01, 0, 0.001, 0.06",
-        "0.01, 3, 0.001, 0.7",
-        "0.02, 0, 0.02, 0.5",
-        "0.02, 3, 0.02, 0.8"
+        "0.002, 0, 2, 0, 0",
+        "0.002, 3, 2, 0, 0.7",
+        "0.01, 0, 2, 0.002, 0.06",
+        "0.01, 3, 2, 0.002, 0.7",
+        "0.02, 0, 2, 0.02, 0.5",
+        "0.02, 3, 2, 0.02, 0.85",
+        "0.01, 0, 1.05, 0.005, 0.2",
+        "0.02, 0, 1.05, 0.06, 0.8"
     })
-    void aWrongAnswerIsMarkedAsTooFew(double noise, int mostReverted, double mostWrong, double mostMarked) {
+    void aWrongAnswerIsMarkedAsTooFew(
+            double noise, int mostReverted, double largest, double mostWrong, double mostMarked) {
         SplittableRandom random = new SplittableRandom(1);
         int wrong = 0;
         int marked = 0;
@@ -35,8 +40,9 @@ class StepErrorsTest {
             List<Double> truth = new ArrayList<>();
             List<Integer> planted = new ArrayList<>();
             double level = 1;
-            for (int left = random.nextInt(3); left >= 0; left--) {
-                double factor = random.nextBoolean() ? random.nextDouble(1.05, 1.1) : random.nextDouble(1.1, 2);
+            for (int left = largest < 2 ? 1 : random.nextInt(3); left >= 0; left--) {
+                double factor = Math.min(
+                        largest, random.nextBoolean() ? random.nextDouble(1.05, 1.1) : random.nextDouble(1.1, 2));
                 double next = random.nextInt(4) == 0 ? level / factor : level * factor;
                 truth.addAll(level(level, next, random.nextInt(mostReverted + 1), random));
                 if (left > 0) {
@@ -50,6 +56,7 @@ class StepErrorsTest {
 
             List<Step> steps = NoisySteps.ofTimes(times, MARGIN);
 
+            assertKeptByASlowdown(steps, times, random);
             if (!StepFit.explains(steps, times, MARGIN)) {
                 marked++;
             } else if (!steps.stream().map(Step::at).toList().equals(planted)) {
@@ -58,6 +65,35 @@ class StepErrorsTest {
         }
         assertThat((double) wrong / HISTORIES).as("wrong").isLessThanOrEqualTo(mostWrong);
         assertThat((double) marked / HISTORIES).as("marked").isLessThanOrEqualTo(mostMarked);
+    }
+
+    private static void assertKeptByASlowdown(List<Step> steps, double[] times, SplittableRandom random) {
+        double[] more = Arrays.copyOf(times, times.length + random.nextInt(1, 2 * Steps.SHORTEST));
+        Arrays.fill(more, times.length, more.length, StatUtils.max(times) * random.nextDouble(1.04, 1.5));
+        assertThat(slowdowns(NoisySteps.ofTimes(more, MARGIN)))
+                .as(() -> Arrays.toString(more))
+                .isGreaterThanOrEqualTo(slowdowns(steps));
+    }
+
+    private static long slowdowns(List<Step> steps) {
+        return steps.stream().filter(step -> step.change() > 0).count();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.03, 1.04", "0.03, 1.09", "0.1, 1.3", "0.2, 1.55"})
+    void aSlowdownAtAnyPlaceIsListedOrMarked(double margin, double factor) {
+        for (int at = 1; at < 30; at++) {
+            double[] times = new double[30];
+            Arrays.fill(times, factor);
+            Arrays.fill(times, 0, at, 1);
+
+            List<Step> steps = NoisySteps.ofTimes(times, margin);
+
+            assertThat(StepFit.explains(steps, times, margin))
+                    .as("at %d: %s", at, steps)
+                    .isEqualTo(Math.min(at, times.length - at) >= Steps.SHORTEST);
+            assertThat(steps).isSubsetOf(new Step(at, 1, factor));
+        }
     }
 
     /** Returns a level with changes that are soon reverted, some of them to the next level. */
