@@ -30,11 +30,13 @@ final class Rankings {
             return Optional.empty();
         }
         List<Pair> pairs = new ArrayList<>();
+        int ran = 0;
         ToIntFunction<VariantRecord> place = variant -> VariantMatching.place(measured, variant);
         for (Comparison.Pair pair : theirs.get().pairs()) {
             if (pair.finding() == Finding.BETTER) {
                 VariantRecord left = simulated.variants().get(pair.left());
                 VariantRecord right = simulated.variants().get(pair.right());
+                ran += place.applyAsInt(left) >= 0 && place.applyAsInt(right) >= 0 ? 1 : 0;
                 ours.get()
                         .pair(place.applyAsInt(left), place.applyAsInt(right))
                         .ifPresent(live -> pairs.add(new Pair(
@@ -48,7 +50,7 @@ final class Rankings {
                                 agreement(live, ours.get()))));
             }
         }
-        return Optional.of(new Ranking(measure, status(pairs), pairs));
+        return Optional.of(new Ranking(measure, status(pairs, ran), pairs));
     }
 
     private static boolean hasInterval(Comparison.Pair live) {
@@ -66,11 +68,12 @@ final class Rankings {
         return better ? Agreement.LEANS : Agreement.LEANS_AWAY;
     }
 
-    private static Status status(List<Pair> pairs) {
+    /** @param ran the number of ranked pairs whose variants ran live, also if they gave no value */
+    private static Status status(List<Pair> pairs, int ran) {
         if (pairs.stream().anyMatch(pair -> pair.agreement() == Agreement.CONTRADICTS)) {
             return Status.BROKEN;
         }
-        return !pairs.isEmpty() && pairs.stream().allMatch(pair -> pair.agreement() == Agreement.AGREES)
+        return ran > 0 && pairs.size() == ran && pairs.stream().allMatch(pair -> pair.agreement() == Agreement.AGREES)
                 ? Status.HELD
                 : Status.UNDECIDED;
     }

@@ -460,6 +460,16 @@ class LiveComparerTest {
     }
 
     @Test
+    void aVariantWithoutALiveValueLeavesTheRankingUndecided() {
+        VariantRecord fast = new Runs(1, 1).variant(named("fast"), 10);
+        VariantRecord slow = new Runs(2, 2).variant(named("slow"), 10);
+        RunRecord simulated = Runs.run(List.of(fast, slow, new Runs(3, 4).variant(named("third"), 10)));
+
+        assertThat(Rankings.of(simulated, Runs.run(List.of(fast, slow, losing("third", 1))), "write.p50", 0.95))
+                .hasValueSatisfying(ranking -> assertThat(ranking.status()).hasToString("UNDECIDED"));
+    }
+
+    @Test
     void variantsAreRankedByLostRequestsIfTheSimulationTellsThemApart() {
         assertThat(compare(losing(0, 0.25), losing(0.25, 0), Runs.NOTHING_SEEN).rankings())
                 .singleElement()
