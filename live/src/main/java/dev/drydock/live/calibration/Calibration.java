@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.apache.commons.math3.stat.StatUtils;
 
 /**
  * Fits the keys of a scenario that describe disks, processors, network and services to the measurements of a live run.
@@ -26,11 +27,15 @@ public final class Calibration {
     /** Minimum number of container starts for fitting their duration. */
     static final int FEWEST_STARTS = 3;
 
-    /** A larger share of the work is named if it was not timed, and must not be lost by a fit. */
+    /** A larger share of the work is named if it was not timed. */
     private static final double NOTABLE = 0.05;
+
+    /** A fit must keep the mean square of the work to within this share, because the wait in a queue grows with it. */
+    private static final double SAME_WAIT = 0.1;
 
     private final List<Sampled> sampled;
     private final LiveOverheads overheads;
+    private final boolean estimated;
     private final Given given;
     private final List<Entry> entries = new ArrayList<>();
     private final List<String> missing = new ArrayList<>();
@@ -59,6 +64,7 @@ public final class Calibration {
      *
      * @param work empty if a trace contains it
      * @param meanWork in nanoseconds, including work that is too rare for those quantiles
+     * @param meanSquare of the work, likewise
      * @param latency between a balancer and a server
      * @param holdsRequests true if requests can wait in its balancers
      */
@@ -66,6 +72,7 @@ public final class Calibration {
             String name,
             Optional<Delays> work,
             double meanWork,
+            double meanSquare,
             Optional<Delays> latency,
             Optional<Delays> betweenZones,
             boolean holdsRequests) {}
@@ -96,7 +103,8 @@ public final class Calibration {
         }
     }
 
-    private Calibration(LiveRecord live, LiveOverheads overheads, Given given) {
+    private Calibration(LiveRecord live, LiveOverheads overheads, boolean estimated, Given given) {
+        this.estimated = estimated;
         this.overheads = overheads;
         this.sampled =
                 live.sampled().stream().filter(given.stretched().negate()).toList();
@@ -115,14 +123,19 @@ public final class Calibration {
 
     /** Fits all keys for which the record has durations. */
     public static Result of(LiveRecord live, LiveOverheads overheads, Given given) {
-        return new Calibration(live, overheads, given).result(new Result(List.of(), List.of(), List.of()));
+        return new Calibration(live, overheads, false, given).result(new Result(List.of(), List.of(), List.of()));
     }
 
-    /** Fits the costs of a group too. With a single load, the times that Drydock's own nodes take of their steps are used instead. */
-    public static Result of(LiveRecord live, LiveOverheads overheads, Given given, GroupCalibration group) {
+    /**
+     * Fits the costs of a group too. With a single load, the times that Drydock's own nodes take of their steps are used instead.
+     *
+     * @param estimated true if the overheads were not measured
+     */
+    public static Result of(
+            LiveRecord live, LiveOverheads overheads, boolean estimated, Given given, GroupCalibration group) {
         boolean timedSteps =
                 PooledDurations.of(live.sampled(), Kind.STEP_REQUEST).isPresent();
-        return new Calibration(live, overheads, given)
+        return new Calibration(live, overheads, estimated, given)
                 .result(timedSteps && !group.hasSeveralLoads() ? group.unfitted() : group.fit(given.jitter()));
     }
 
@@ -290,18 +303,22 @@ public final class Calibration {
         }
         Delays own = service.work().get();
         long[] sizes = own.quantiles();
-        double rare = 1 - Arrays.stream(sizes).average().orElseThrow() / service.meanWork();
-        if (rare > NOTABLE) {
-            missing.add(String.format(
-                    Locale.ROOT,
-                    "%s is not in the model, because a fit would lose its rarest requests, which are %.0f %% of the work.",
-                    path,
-                    100 * rare));
+        double[] kept = Arrays.stream(sizes).asDoubleStream().toArray();
+        if (!isNear(StatUtils.mean(kept), service.meanWork(), 2 * Fit.SAME_MEAN)
+                || !isNear(StatUtils.sumSq(kept) / kept.length, service.meanSquare(), SAME_WAIT)) {
+            missing.add(path
+                    + " is not in the model, because a fit would lose its rarest requests, which matter for queues.");
             return;
         }
         WorkOverheads measured = new WorkOverheads(overheads, service.name());
         long count = measured.count();
-        fit(path, count, "service times", FEWEST, () -> Fit.of(own, measured.of(sizes), count));
+        fit(path, count, "service times", FEWEST, () -> {
+            Fitted fitted = Fit.of(own, measured.of(sizes), count);
+            // An estimate compares two samples of the work, so it is as uncertain as their means.
+            return estimated
+                    ? fitted.alsoVarying(Math.sqrt(StatUtils.variance(kept)) / Math.max(1, StatUtils.mean(kept)))
+                    : fitted;
+        });
         if (count >= FEWEST && !isSwept(path) && measured.untimed(sizes) > NOTABLE) {
             missing.add(String.format(
                     Locale.ROOT,
@@ -329,5 +346,9 @@ public final class Calibration {
         if (service.betweenZones().isPresent()) {
             fitSum("services." + name + ".balancer.betweenZones", beyond, service.betweenZones(), about);
         }
+    }
+
+    private static boolean isNear(double value, double wanted, double share) {
+        return Math.abs(value - wanted) <= share * value;
     }
 }

@@ -38,13 +38,16 @@ public final class Fit {
     /** Durations that differ by at most this share of the median count as constant. */
     private static final double ONE_TIME = 0.02;
 
+    /** A fit must keep the mean to within this share, or to within its standard error. */
+    static final double SAME_MEAN = 0.005;
+
     /** The quantile up to which a fit describes the durations. */
     private static final double RELIABLE = 0.995;
 
     /** High quantiles that differ by at most this share are alike. */
     private static final double SAME_TAIL = 0.1;
 
-    /** An empirical distribution has the first of these numbers of quantiles that keeps its mean, or else all values. */
+    /** An empirical distribution has the first of these numbers of quantiles that keeps its mean and tail, or else all values. */
     private static final List<Integer> QUANTILES = List.of(200, 1_000);
 
     private static final int LARGEST_ERLANG = 200;
@@ -52,14 +55,20 @@ public final class Fit {
 
     private final double[] values;
     private final long count;
+
+    /** The standard deviation of the measured part of the values, divided by the mean of the values. */
+    private final double variation;
+
     private final List<CandidateFit> candidates = new ArrayList<>();
 
     /** The families whose tails are not that of the values, which their distance does not show. */
     private final Set<String> otherTails = new HashSet<>();
 
-    private Fit(double[] values, long count) {
-        this.values = values;
+    private Fit(double[] values, double[] measured, long count) {
+        // Logarithms need values above 0; half a nanosecond is below the clock's resolution.
+        this.values = Arrays.stream(values).map(each -> Math.max(0.5, each)).toArray();
         this.count = count;
+        this.variation = Math.sqrt(StatUtils.variance(measured)) / StatUtils.mean(this.values);
     }
 
     /** Fits distributions to measured durations. */
@@ -74,8 +83,7 @@ public final class Fit {
      * @param count number of measured durations
      */
     static Fitted of(double[] values, long count) {
-        // Logarithms need values above 0; half a nanosecond is below the clock's resolution.
-        return new Fit(Arrays.stream(values).map(each -> Math.max(0.5, each)).toArray(), count).fitted();
+        return new Fit(values, values, count).fitted();
     }
 
     /** Fits a scenario's times, shortest first, plus values in their order that represent {@code count} measured ones. */
@@ -87,12 +95,11 @@ public final class Fit {
                 i -> (double) times[i * times.length / values.length] + measured[i * measured.length / values.length]);
         Arrays.sort(values);
         // The scenario's shape is known exactly, so few measurements do not excuse a poor fit.
-        Fitted fitted = of(values, values.length);
+        Fitted fitted = new Fit(values, measured, values.length).fitted();
         return new Fitted(count, fitted.variation(), fitted.candidates(), fitted.chosen());
     }
 
     private Fitted fitted() {
-        double variation = Math.sqrt(StatUtils.variance(values)) / StatUtils.mean(values);
         Optional<CandidateFit> constant = constant();
         if (constant.isPresent()) {
             return new Fitted(count, variation, List.of(constant.get()), constant.get());
@@ -106,17 +113,19 @@ public final class Fit {
         CandidateFit best = candidates.getFirst();
         double farthest = Math.max(FARTHEST, BY_CHANCE / Math.sqrt((double) count));
         // A few long durations hardly move the distance, but can be much of the mean.
-        boolean fits = best.distance() <= farthest
-                && !otherTails.contains(best.family())
-                && Math.abs(best.mean() / StatUtils.mean(values) - 1)
-                        <= Math.max(ONE_TIME, variation / Math.sqrt((double) count));
+        boolean fits = best.distance() <= farthest && !otherTails.contains(best.family()) && keepsMean(best.mean());
         return new Fitted(count, variation, candidates, fits ? best : empirical());
+    }
+
+    private boolean keepsMean(double mean) {
+        return Math.abs(mean / StatUtils.mean(values) - 1)
+                <= Math.max(SAME_MEAN, variation / Math.sqrt((double) count));
     }
 
     private Optional<CandidateFit> constant() {
         double median = values[values.length / 2];
         double spread = values[(int) (RELIABLE * (values.length - 1))] - values[(int) (0.01 * (values.length - 1))];
-        return Math.max(spread, StatUtils.mean(values) - median) > ONE_TIME * median
+        return spread > ONE_TIME * median || Math.abs(StatUtils.mean(values) / median - 1) > SAME_MEAN
                 ? Optional.empty()
                 : Optional.of(new CandidateFit("constant", ModelNumbers.text(median), 0, Double.NaN, Double.NaN));
     }
@@ -218,12 +227,18 @@ public final class Fit {
     private CandidateFit empirical() {
         double[] fewest = QUANTILES.stream()
                 .map(this::quantiles)
-                .filter(some -> Math.abs(StatUtils.mean(some) / StatUtils.mean(values) - 1) <= ONE_TIME)
+                .filter(some -> keepsMean(StatUtils.mean(some)) && (some.length >= count || keepsTail(some)))
                 .findFirst()
                 .orElse(values);
         List<Object> quantiles =
                 Arrays.stream(fewest).<Object>mapToObj(ModelNumbers::text).toList();
         return new CandidateFit("empirical", Map.of("empirical", quantiles), 0, Double.NaN, Double.NaN);
+    }
+
+    /** Returns true if fewer quantiles are like the values from the median on, as far as those are reliable. */
+    private boolean keepsTail(double[] fewer) {
+        return IntStream.range(values.length / 2, (int) (RELIABLE * values.length))
+                .allMatch(i -> Math.abs(fewer[i * fewer.length / values.length] / values[i] - 1) <= SAME_TAIL);
     }
 
     private double[] quantiles(int number) {

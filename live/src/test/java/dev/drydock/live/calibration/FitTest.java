@@ -89,7 +89,13 @@ class FitTest {
         Calibration.Given given = new Calibration.Given(
                 Optional.of(Delays.of(100_000)),
                 List.of(new Calibration.Service(
-                        "api", Optional.of(Delays.of(8_000_000)), 8 * MS, Optional.empty(), Optional.empty(), false)),
+                        "api",
+                        Optional.of(Delays.of(8_000_000)),
+                        8 * MS,
+                        64.0 * MS * MS,
+                        Optional.empty(),
+                        Optional.empty(),
+                        false)),
                 times -> false,
                 List.of(),
                 Map.of(),

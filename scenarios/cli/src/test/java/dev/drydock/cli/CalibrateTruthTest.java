@@ -22,6 +22,7 @@ import dev.drydock.record.files.RunFolder;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
 import dev.drydock.sim.random.Distribution;
+import dev.drydock.sim.random.RandomStream;
 import dev.drydock.trial.TrialSpec;
 import dev.drydock.trial.Trials;
 import java.io.IOException;
@@ -36,6 +37,7 @@ import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.commons.math3.distribution.NormalDistribution;
 import org.junit.jupiter.api.DynamicTest;
@@ -150,11 +152,45 @@ class CalibrateTruthTest {
     @Test
     @Tag("simulation")
     void workWhoseRarestRequestsMatterStaysAsItIs() throws Exception {
-        String work = "{ bimodal: { short: 1ms, long: 10s, share: 0.01% } }";
+        for (String work : List.of(
+                "{ bimodal: { short: 1ms, long: 10s, share: 0.01% } }", "{ lognormal: { mean: 10ms, sigma: 2.2 } }")) {
+            assertThat(check(SERVICE.formatted("{ poisson: 30/s }", work, "speed: 1", "random"), "{}", 0))
+                    .containsExactly("latency");
+            assertThat(folder.resolve("model" + runs + ".yaml")).content().contains("would lose its rarest requests");
+        }
+    }
 
-        assertThat(check(SERVICE.formatted("{ poisson: 30/s }", work, "speed: 1", "random"), "{}", 0))
-                .containsExactly("latency");
-        assertThat(folder.resolve("model1.yaml")).content().contains("which are 50 % of the work");
+    @Test
+    @Tag("simulation")
+    void workWithoutOverheadKeepsItsMeanAndItsTail() throws Exception {
+        SplittableRandom random = new SplittableRandom(1);
+        for (int i = 0; i < 8; i++) {
+            String work = i % 2 == 0
+                    ? "{ bimodal: { short: 5ms, long: 50ms, share: 0.0%d } }".formatted(random.nextInt(100, 300))
+                    : "{ lognormal: { mean: 5ms, sigma: 0.%d } }".formatted(random.nextInt(10, 99));
+            assertThat(check(SERVICE.formatted("{ poisson: 30/s }", work, "speed: 1", "random"), "{}", 0))
+                    .contains("work");
+            Distribution own = work(null);
+            Distribution fitted = work(folder.resolve("model" + runs + ".yaml"));
+            assertThat(fitted.mean()).as(work).isCloseTo(own.mean(), withinPercentage(1));
+            assertThat(p99(fitted)).as(work).isCloseTo(p99(own), withinPercentage(10));
+        }
+    }
+
+    private Distribution work(Path model) {
+        return PretendedLiveRun.load(folder.resolve("scenario.yaml"), model)
+                .scenario()
+                .services()
+                .getFirst()
+                .work();
+    }
+
+    private static long p99(Distribution times) {
+        RandomStream random = new RandomStream(2);
+        return LongStream.generate(() -> times.sample(random))
+                .limit(400_000)
+                .sorted()
+                .toArray()[396_000];
     }
 
     @Test
@@ -324,12 +360,7 @@ class CalibrateTruthTest {
                 plain + "    caller: { hedge: { after: 20ms, most: 2 } }\n",
                 plain + "    workPer: request\n    caller: { tell: false, hedge: { after: 20ms, most: 2 } }\n")) {
             assertThat(check(text, truth, 0)).contains("work");
-            Distribution fitted = PretendedLiveRun.load(
-                            folder.resolve("scenario.yaml"), folder.resolve("model" + runs + ".yaml"))
-                    .scenario()
-                    .services()
-                    .getFirst()
-                    .work();
+            Distribution fitted = work(folder.resolve("model" + runs + ".yaml"));
             assertThat(fitted.mean()).as(text).isCloseTo(13.75e6, withinPercentage(2));
         }
     }

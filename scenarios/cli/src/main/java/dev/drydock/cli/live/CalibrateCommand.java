@@ -97,8 +97,10 @@ public final class CalibrateCommand implements Callable<Integer>, StopsImmediate
                 files.counters(),
                 GroupLoads.of(loaded.variants(), protocols, each -> Console.warn(spec.commandLine(), each)),
                 run.command());
-        LiveOverheads overheads = files.overheads().orElseGet(() -> estimated(run, live, loaded, protocols));
-        Calibration.Result result = Calibration.of(live, overheads, PlannedTimes.of(run, loaded), group);
+        Optional<LiveOverheads> stored = files.overheads();
+        LiveOverheads overheads = stored.orElseGet(() -> estimated(run, live, loaded, protocols));
+        Calibration.Result result =
+                Calibration.of(live, overheads, stored.isEmpty(), PlannedTimes.of(run, loaded), group);
         Circumstance.BUSY.of(run).ifPresent(busy -> Console.warn(spec.commandLine(), busy));
         run.warnings().forEach(each -> Console.warn(spec.commandLine(), each));
         run.variants().stream()

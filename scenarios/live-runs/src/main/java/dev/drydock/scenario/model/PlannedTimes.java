@@ -18,6 +18,7 @@ import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.spec.TrafficSpec;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
@@ -30,8 +31,9 @@ import java.util.stream.LongStream;
 
 /** Finds what the scenario of a live run already says about the measured times, so that it is not fitted as a cost. */
 public final class PlannedTimes {
-    private static final int DRAWS = 200_000;
+    private static final int DRAWS = 2_000_000;
     private static final int QUANTILES = 4_000;
+    private static final double MOST_STRETCH = 1.05;
 
     private PlannedTimes() {}
 
@@ -88,6 +90,8 @@ public final class PlannedTimes {
                 service.name(),
                 traced ? Optional.empty() : Optional.of(delays(service.work())),
                 service.work().mean(),
+                service.work().variance()
+                        + service.work().mean() * service.work().mean(),
                 service.balancer().latency().map(PlannedTimes::delays),
                 service.balancer().betweenZones().map(PlannedTimes::delays),
                 variants.stream().anyMatch(PlannedTimes::holdsRequests));
@@ -133,15 +137,23 @@ public final class PlannedTimes {
                 };
     }
 
-    /** Returns the quantiles at the centres of equal shares. */
+    /** Returns the quantiles at the centres of equal shares, slightly stretched to keep the mean. */
     static Delays delays(Distribution distribution) {
         RandomStream random = new RandomStream(1);
         long[] drawn = LongStream.generate(() -> distribution.sample(random))
                 .limit(DRAWS)
                 .sorted()
                 .toArray();
-        return Delays.of(IntStream.range(0, QUANTILES)
+        long[] centres = IntStream.range(0, QUANTILES)
                 .mapToLong(i -> drawn[(int) ((i + 0.5) * DRAWS / QUANTILES)])
+                .toArray();
+        long least = centres[0];
+        double above = Arrays.stream(centres).asDoubleStream().average().orElseThrow() - (double) least;
+        double stretch = above <= 0
+                ? 1
+                : Math.clamp((distribution.mean() - (double) least) / above, 1 / MOST_STRETCH, MOST_STRETCH);
+        return Delays.of(Arrays.stream(centres)
+                .map(each -> least + Math.round((double) (each - least) * stretch))
                 .toArray());
     }
 }
