@@ -83,7 +83,11 @@ final class CountSteps {
                         > Math.max(size, share * Math.min(values[i], values[i - 1])))
                 .boxed()
                 .toList();
-        return NoisySteps.of(values, jumps, MIN_STEP);
+        return KeptSteps.of(
+                values,
+                MIN_STEP,
+                some -> NoisySteps.of(
+                        some, jumps.stream().filter(at -> at < some.length).toList(), MIN_STEP));
     }
 
     private static double median(List<Step> steps, ToDoubleFunction<Step> value) {

@@ -22,8 +22,13 @@ final class NoisySteps {
 
     private NoisySteps() {}
 
-    /** Finds steps in times. {@link Excursions} are left out, unless that loses a slowdown. */
+    /** Finds steps in times. */
     static List<Step> ofTimes(double[] values, double margin) {
+        return KeptSteps.of(values, margin, some -> withoutExcursions(some, margin));
+    }
+
+    /** Leaves out {@link Excursions}, unless that loses a slowdown. */
+    private static List<Step> withoutExcursions(double[] values, double margin) {
         List<Step> steps = lasting(values, margin);
         Excursions excursions = new Excursions(values, margin);
         if (excursions.isEmpty()) {
@@ -32,11 +37,7 @@ final class NoisySteps {
         List<Step> without = lasting(excursions.levelled(), margin).stream()
                 .filter(step -> !excursions.resemble(step) || steps.stream().anyMatch(each -> each.at() == step.at()))
                 .toList();
-        return slowdowns(without) >= Math.max(1, slowdowns(steps)) ? without : steps;
-    }
-
-    private static long slowdowns(List<Step> steps) {
-        return steps.stream().filter(step -> step.change() > 0).count();
+        return KeptSteps.regressions(without) >= Math.max(1, KeptSteps.regressions(steps)) ? without : steps;
     }
 
     /**

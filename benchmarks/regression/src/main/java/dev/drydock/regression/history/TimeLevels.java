@@ -230,13 +230,10 @@ final class TimeLevels implements Levels {
 
     /** @param untimed whether the change of some result is unknown */
     private Curve curve(String quantity, List<Level> scale, double margin, boolean untimed) {
-        double[] values = searched(scale);
-        List<Step> steps = blamed(NoisySteps.ofTimes(values, margin), scale);
+        List<Step> steps = blamed(NoisySteps.ofTimes(searched(scale), margin), scale);
         boolean unclear = scale.stream().anyMatch(each -> Math.abs(each.point.value() / each.searched - 1) > margin);
-        // The newest doubtful results may be the start of a step.
-        for (int i = values.length - 1; i >= 0 && scale.get(i).doubtful; i--) {
-            values[i] = scale.get(i).searched;
-        }
+        // Doubtful results make no step, but they can contradict one.
+        double[] values = scale.stream().mapToDouble(Level::searched).toArray();
         return new Curve(
                 benchmark,
                 quantity,

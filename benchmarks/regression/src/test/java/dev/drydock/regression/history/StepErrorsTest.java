@@ -2,6 +2,9 @@ package dev.drydock.regression.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drydock.regression.Benchmark;
+import dev.drydock.regression.BuildVerdict;
+import dev.drydock.regression.ComparedBenchmark.Change;
 import dev.drydock.stats.StepFit;
 import dev.drydock.stats.Steps;
 import dev.drydock.stats.Steps.Step;
@@ -10,8 +13,10 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import org.apache.commons.math3.stat.StatUtils;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -50,16 +55,18 @@ class StepErrorsTest {
                 }
                 level = next;
             }
+            boolean intervals = i % 2 == 0;
             double[] times = truth.stream()
                     .mapToDouble(time -> time * (1 + noise * random.nextGaussian()))
                     .toArray();
 
-            List<Step> steps = NoisySteps.ofTimes(times, MARGIN);
+            assertKeptByASlowdown(times, random);
 
-            assertKeptByASlowdown(steps, times, random);
-            if (!StepFit.explains(steps, times, MARGIN)) {
+            Curve curve = curve(times, intervals ? noise : 0);
+
+            if (curve.unsettled()) {
                 marked++;
-            } else if (!steps.stream().map(Step::at).toList().equals(planted)) {
+            } else if (!curve.steps().stream().map(Step::at).toList().equals(planted)) {
                 wrong++;
             }
         }
@@ -67,16 +74,56 @@ class StepErrorsTest {
         assertThat((double) marked / HISTORIES).as("marked").isLessThanOrEqualTo(mostMarked);
     }
 
-    private static void assertKeptByASlowdown(List<Step> steps, double[] times, SplittableRandom random) {
-        double[] more = Arrays.copyOf(times, times.length + random.nextInt(1, 2 * Steps.SHORTEST));
-        Arrays.fill(more, times.length, more.length, StatUtils.max(times) * random.nextDouble(1.04, 1.5));
-        assertThat(slowdowns(NoisySteps.ofTimes(more, MARGIN)))
-                .as(() -> Arrays.toString(more))
-                .isGreaterThanOrEqualTo(slowdowns(steps));
+    /** Returns the curve of results against one baseline, each with the verdict that its standard error allows. */
+    private static Curve curve(double[] times, double error) {
+        TimeLevels levels = new TimeLevels(new Benchmark("A.a", "avgt", new TreeMap<>()));
+        for (int i = 0; i < times.length; i++) {
+            double change = times[i] - 1;
+            double reach = 2.58 * error;
+            BuildVerdict verdict = Math.abs(change) >= Math.max(MARGIN, reach)
+                    ? (change > 0 ? BuildVerdict.SLOWER : BuildVerdict.FASTER)
+                    : Math.abs(change) + 1.96 * error <= MARGIN ? BuildVerdict.NO_DIFFERENCE : BuildVerdict.UNCLEAR;
+            List<Double> pairs = Collections.nCopies(6, change);
+            levels.add(
+                    "v1",
+                    "c" + i,
+                    "",
+                    new Change(verdict, "cpu", change, change - reach, change + reach, 0.99, MARGIN, pairs, 0));
+        }
+        return levels.curves(Curve.TIME, MARGIN).getFirst();
     }
 
-    private static long slowdowns(List<Step> steps) {
-        return steps.stream().filter(step -> step.change() > 0).count();
+    private static void assertKeptByASlowdown(double[] times, SplittableRandom random) {
+        double[] more = Arrays.copyOf(times, times.length + random.nextInt(1, 2 * Steps.SHORTEST));
+        Arrays.fill(more, times.length, more.length, times[times.length - 1] * random.nextDouble(1.04, 1.5));
+        assertThat(KeptSteps.regressions(NoisySteps.ofTimes(more, MARGIN)))
+                .as(() -> Arrays.toString(more))
+                .isGreaterThanOrEqualTo(KeptSteps.regressions(NoisySteps.ofTimes(times, MARGIN)));
+    }
+
+    @Test
+    void aFurtherRiseKeepsTheRegressionsOfShortLevels() {
+        double[][] histories = {
+            {
+                100, 100, 100, 100, 100, 100, 100, 100, 100, 100, 100, 100, 100, 100, 100, 101, 101, 101, 101, 120, 120,
+                120, 120, 95
+            },
+            {100, 100, 124, 124, 116, 116, 200, 160, 160, 160, 160, 116, 160, 116, 116, 100, 100, 100}
+        };
+        List<Function<double[], List<Step>>> searches = List.of(
+                values -> NoisySteps.ofTimes(values, MARGIN),
+                values -> CountSteps.of(values, any -> 0, at -> at - 1, (earlier, later, since) -> false));
+        for (double[] history : histories) {
+            for (int added = 1; added < 10; added++) {
+                for (double level : new double[] {110, 150}) {
+                    double[] more = Arrays.copyOf(history, history.length + added);
+                    Arrays.fill(more, history.length, more.length, level);
+                    searches.forEach(search -> assertThat(KeptSteps.regressions(search.apply(more)))
+                            .as(Arrays.toString(more))
+                            .isGreaterThanOrEqualTo(KeptSteps.regressions(search.apply(history))));
+                }
+            }
+        }
     }
 
     @ParameterizedTest
