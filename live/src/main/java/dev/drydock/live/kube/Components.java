@@ -2,6 +2,7 @@ package dev.drydock.live.kube;
 
 import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.fleet.Installation;
+import dev.drydock.live.fleet.OwnSession;
 import dev.drydock.live.fleet.ShutdownGuard;
 import dev.drydock.live.fleet.TemporaryFolders;
 import java.io.IOException;
@@ -49,11 +50,8 @@ final class Components implements AutoCloseable {
         TemporaryFolders folders = TemporaryFolders.ofSystem();
         folders.removeLeftovers(note -> {});
         folder = folders.create("kubernetes").toAbsolutePath();
-        List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", JANITOR, "drydock", folder.toString()));
-        if (Files.isExecutable(Path.of("/usr/bin/setsid"))) {
-            // So that it survives when the whole process group is killed.
-            command.addFirst("/usr/bin/setsid");
-        }
+        // So that it survives when the whole process group is killed.
+        List<String> command = OwnSession.of(List.of("/bin/sh", "-c", JANITOR, "drydock", folder.toString()));
         try {
             // Should the janitor be killed too, TemporaryFolders recognises the processes by these links.
             for (Path program : programs) {

@@ -2,6 +2,7 @@ package dev.drydock.live.fleet.local;
 
 import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.fleet.FleetProcess;
+import dev.drydock.live.fleet.OwnSession;
 import dev.drydock.live.fleet.ResourceSample;
 import java.io.File;
 import java.io.IOException;
@@ -65,7 +66,8 @@ final class LocalProcess implements FleetProcess {
         }
         try {
             lines.endLine();
-            process = new ProcessBuilder(command)
+            // After Ctrl-C it must still hand over its measurements.
+            process = new ProcessBuilder(OwnSession.of(command))
                     .directory(folder.toFile())
                     .redirectInput(new File("/dev/null"))
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(

@@ -74,6 +74,29 @@ class LocalFleetTest {
         assertThat(Files.exists(folder)).isFalse();
     }
 
+    /** A terminal sends Ctrl-C to the whole process group. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aProcessLeadsItsOwnGroup() throws IOException {
+        try (LocalFleet fleet = fleet()) {
+            fleet.open(RUN);
+            fleet.create(spec(fleet, RUN, 0, HangGuard.NANOS)).start();
+            assertThat(eventually(() -> answers(fleet, 0, "/control/heartbeat")))
+                    .isTrue();
+            Files.createFile(Path.of(fleet.folder(0)).resolveSibling("mark"));
+
+            long pid = ProcessHandle.current()
+                    .children()
+                    .filter(child -> Files.exists(Path.of("/proc/" + child.pid() + "/cwd/mark")))
+                    .findFirst()
+                    .orElseThrow()
+                    .pid();
+
+            assertThat(Files.readString(Path.of("/proc/" + pid + "/stat")).split(" ", -1)[4])
+                    .isEqualTo(String.valueOf(pid));
+        }
+    }
+
     @Test
     @EnabledOnOs(OS.LINUX)
     void thePortsOfAProcessAreReservedWhileItIsDown() throws IOException {

@@ -73,11 +73,15 @@ record LiveRun(
         try {
             return run(live, monitor);
         } catch (FleetException | IllegalStateException e) {
-            if (stop.isAsked() && !(e.getCause() instanceof ProcessErrorException)) {
+            if (comesFromStop(e)) {
                 return nothingMeasured();
             }
             throw e;
         }
+    }
+
+    private boolean comesFromStop(RuntimeException failure) {
+        return stop.isAsked() && !(failure.getCause() instanceof ProcessErrorException);
     }
 
     private ProcessFleet open() {
@@ -148,11 +152,16 @@ record LiveRun(
         try (monitor) {
             runner.run(1);
             return Optional.empty();
-        } catch (FleetException failure) {
-            if (runner.done() == 0 || stop.isAsked() || failure.getCause() instanceof ProcessErrorException) {
-                throw failure;
+        } catch (FleetException | IllegalStateException e) {
+            if (comesFromStop(e)) {
+                return Optional.empty();
             }
-            return Optional.of(failure);
+            if (runner.done() > 0
+                    && e instanceof FleetException failure
+                    && !(e.getCause() instanceof ProcessErrorException)) {
+                return Optional.of(failure);
+            }
+            throw e;
         }
     }
 
