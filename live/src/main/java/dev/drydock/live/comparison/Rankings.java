@@ -1,5 +1,6 @@
 package dev.drydock.live.comparison;
 
+import dev.drydock.record.Estimate;
 import dev.drydock.record.LiveComparison.Agreement;
 import dev.drydock.record.LiveComparison.Pair;
 import dev.drydock.record.LiveComparison.Ranking;
@@ -12,45 +13,44 @@ import dev.drydock.stats.Comparison.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.ToIntFunction;
 
 /** Checks whether a live run ranks variants in the same order as the simulation. */
 final class Rankings {
     private Rankings() {}
 
     /**
-     * Compares the ranking by one measure; empty if it ranks nothing, or fewer than two variants have the measure in
-     * both runs.
+     * Compares the ranking by one measure; empty if it ranks nothing, or fewer than two simulated variants have it.
      */
     static Optional<Ranking> of(RunRecord simulated, RunRecord measured, String measure, double confidence) {
         Optional<Comparison> theirs = Comparison.of(simulated.variants(), measure, confidence)
                 .filter(each -> each.measure().better() != Better.NEITHER);
-        Optional<Comparison> ours = Comparison.of(measured.variants(), measure, confidence);
-        if (theirs.isEmpty() || ours.isEmpty()) {
+        if (theirs.isEmpty()) {
             return Optional.empty();
         }
+        Optional<Comparison> ours = Comparison.of(measured.variants(), measure, confidence);
         List<Pair> pairs = new ArrayList<>();
-        int ran = 0;
-        ToIntFunction<VariantRecord> place = variant -> VariantMatching.place(measured, variant);
         for (Comparison.Pair pair : theirs.get().pairs()) {
-            if (pair.finding() == Finding.BETTER) {
-                VariantRecord left = simulated.variants().get(pair.left());
-                VariantRecord right = simulated.variants().get(pair.right());
-                ran += place.applyAsInt(left) >= 0 && place.applyAsInt(right) >= 0 ? 1 : 0;
-                ours.get()
-                        .pair(place.applyAsInt(left), place.applyAsInt(right))
-                        .ifPresent(live -> pairs.add(new Pair(
-                                VariantMatching.label(simulated, left),
-                                VariantMatching.label(simulated, right),
-                                pair.interval(),
-                                hasInterval(live)
-                                        ? live.interval()
-                                        : Differences.withoutInterval(
-                                                live.interval().value(), confidence),
-                                agreement(live, ours.get()))));
+            VariantRecord left = simulated.variants().get(pair.left());
+            VariantRecord right = simulated.variants().get(pair.right());
+            int first = VariantMatching.place(measured, left);
+            int second = VariantMatching.place(measured, right);
+            if (pair.finding() == Finding.BETTER && first >= 0 && second >= 0) {
+                Optional<Comparison.Pair> live = ours.flatMap(each -> each.pair(first, second));
+                pairs.add(new Pair(
+                        VariantMatching.label(simulated, left),
+                        VariantMatching.label(simulated, right),
+                        pair.interval(),
+                        live.map(each -> difference(each, confidence)).orElse(new Estimate(0, 0, 0, confidence, 0)),
+                        live.map(each -> agreement(each, theirs.get())).orElse(Agreement.LEANS_AWAY)));
             }
         }
-        return Optional.of(new Ranking(measure, status(pairs, ran), pairs));
+        return Optional.of(new Ranking(measure, status(pairs), pairs));
+    }
+
+    private static Estimate difference(Comparison.Pair live, double confidence) {
+        return hasInterval(live)
+                ? live.interval()
+                : Differences.withoutInterval(live.interval().value(), confidence);
     }
 
     private static boolean hasInterval(Comparison.Pair live) {
@@ -68,12 +68,11 @@ final class Rankings {
         return better ? Agreement.LEANS : Agreement.LEANS_AWAY;
     }
 
-    /** @param ran the number of ranked pairs whose variants ran live, also if they gave no value */
-    private static Status status(List<Pair> pairs, int ran) {
+    private static Status status(List<Pair> pairs) {
         if (pairs.stream().anyMatch(pair -> pair.agreement() == Agreement.CONTRADICTS)) {
             return Status.BROKEN;
         }
-        return ran > 0 && pairs.size() == ran && pairs.stream().allMatch(pair -> pair.agreement() == Agreement.AGREES)
+        return !pairs.isEmpty() && pairs.stream().allMatch(pair -> pair.agreement() == Agreement.AGREES)
                 ? Status.HELD
                 : Status.UNDECIDED;
     }

@@ -467,6 +467,8 @@ class LiveComparerTest {
 
         assertThat(Rankings.of(simulated, Runs.run(List.of(fast, slow, losing("third", 1))), "write.p50", 0.95))
                 .hasValueSatisfying(ranking -> assertThat(ranking.status()).hasToString("UNDECIDED"));
+        assertThat(ranked(List.of(fast, slow), List.of(fast, losing("slow", 1))))
+                .containsExactly(Agreement.LEANS_AWAY);
     }
 
     @Test

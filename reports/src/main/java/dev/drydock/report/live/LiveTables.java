@@ -122,9 +122,8 @@ final class LiveTables {
                 .map(pair -> List.of(
                         Cell.of(pair.left() + " ahead of " + pair.right()),
                         Cell.of(Quantities.signed(pair.simulated(), measure.unit())),
-                        Cell.of(Quantities.signed(pair.measured(), measure.unit())),
-                        Cells.judged(
-                                LiveWords.verdict(pair.agreement()), Cell.of(LiveWords.agreement(pair.agreement())))))
+                        Cell.of(LiveWords.isMeasured(pair) ? Quantities.signed(pair.measured(), measure.unit()) : ""),
+                        Cells.judged(LiveWords.verdict(pair.agreement()), Cell.of(LiveWords.agreement(pair)))))
                 .toList();
         return List.of(
                 new Block.Heading("Ranking by the " + measure.phrase()),

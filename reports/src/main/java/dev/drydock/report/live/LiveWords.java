@@ -118,11 +118,15 @@ final class LiveWords {
         return status.name().toLowerCase(Locale.ROOT);
     }
 
-    static String agreement(Agreement agreement) {
-        return switch (agreement) {
+    static boolean isMeasured(LiveComparison.Pair pair) {
+        return pair.measured().samples() > 0;
+    }
+
+    static String agreement(LiveComparison.Pair pair) {
+        return switch (pair.agreement()) {
             case AGREES -> "same";
             case LEANS -> "same, not significant";
-            case LEANS_AWAY -> "tied or opposite, not significant";
+            case LEANS_AWAY -> isMeasured(pair) ? "tied or opposite, not significant" : "no value";
             case CONTRADICTS -> "opposite";
         };
     }
@@ -191,7 +195,10 @@ final class LiveWords {
                     + switch (only.agreement()) {
                         case AGREES -> ", as does the live run.";
                         case LEANS -> ", as does the live run, but not significantly.";
-                        case LEANS_AWAY -> ". The live run shows no significant difference.";
+                        case LEANS_AWAY ->
+                            isMeasured(only)
+                                    ? ". The live run shows no significant difference."
+                                    : ". A live trial has no value for it.";
                         case CONTRADICTS -> ". The live run significantly reverses that order.";
                     };
         }
@@ -202,7 +209,11 @@ final class LiveWords {
                 + (pairs - opposite) + " had the same order (" + agree + " significantly)"
                 + (opposite == 0
                         ? "."
-                        : " and " + opposite + " had a tie or the reverse order (" + contrary + " significantly).");
+                        : " and " + opposite
+                                + (ranking.pairs().stream().allMatch(LiveWords::isMeasured)
+                                        ? " had "
+                                        : " had no value, ")
+                                + "a tie or the reverse order (" + contrary + " significantly).");
     }
 
     private static long count(Ranking ranking, Agreement agreement) {

@@ -204,7 +204,7 @@ public record LiveComparison(
         AGREES,
         /** The same order, but not significantly. */
         LEANS,
-        /** A tie, or the opposite order but not significantly. */
+        /** No value, a tie, or the opposite order but not significantly. */
         LEANS_AWAY,
         /** The opposite order, significantly. */
         CONTRADICTS
@@ -221,7 +221,9 @@ public record LiveComparison(
             String left,
             String right,
             @Json("Left minus right.") Estimate simulated,
-            @Json("Left minus right.") Estimate measured,
+
+            @Json("Left minus right; 0 samples if a live trial has no value.")
+            Estimate measured,
 
             @Json(value = "Whether the live run has the same order.", spelling = AS_DECLARED)
             Agreement agreement) {}
