@@ -30,9 +30,6 @@ public final class Calibration {
     /** A larger share of the work is named if it was not timed. */
     private static final double NOTABLE = 0.05;
 
-    /** A fit must keep the mean square of the work to within this share, because the wait in a queue grows with it. */
-    private static final double SAME_WAIT = 0.1;
-
     private final List<Sampled> sampled;
     private final LiveOverheads overheads;
     private final boolean estimated;
@@ -305,7 +302,7 @@ public final class Calibration {
         long[] sizes = own.quantiles();
         double[] kept = Arrays.stream(sizes).asDoubleStream().toArray();
         if (!isNear(StatUtils.mean(kept), service.meanWork(), 2 * Fit.SAME_MEAN)
-                || !isNear(StatUtils.sumSq(kept) / kept.length, service.meanSquare(), SAME_WAIT)) {
+                || !isNear(Fit.meanSquare(kept), service.meanSquare(), Fit.SAME_WAIT)) {
             missing.add(path
                     + " is not in the model, because a fit would lose its rarest requests, which matter for queues.");
             return;

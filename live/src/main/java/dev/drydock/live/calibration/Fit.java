@@ -41,6 +41,9 @@ public final class Fit {
     /** A fit must keep the mean to within this share, or to within its standard error. */
     static final double SAME_MEAN = 0.005;
 
+    /** Likewise for the mean square, with which the wait in a queue grows. */
+    static final double SAME_WAIT = 0.05;
+
     /** The quantile up to which a fit describes the durations. */
     private static final double RELIABLE = 0.995;
 
@@ -59,6 +62,9 @@ public final class Fit {
     /** The standard deviation of the measured part of the values, divided by the mean of the values. */
     private final double variation;
 
+    /** Likewise for their squares. */
+    private final double squareVariation;
+
     private final List<CandidateFit> candidates = new ArrayList<>();
 
     /** The families whose tails are not that of the values, which their distance does not show. */
@@ -69,6 +75,8 @@ public final class Fit {
         this.values = Arrays.stream(values).map(each -> Math.max(0.5, each)).toArray();
         this.count = count;
         this.variation = Math.sqrt(StatUtils.variance(measured)) / StatUtils.mean(this.values);
+        double[] squares = Arrays.stream(measured).map(each -> each * each).toArray();
+        this.squareVariation = Math.sqrt(StatUtils.variance(squares)) / meanSquare(this.values);
     }
 
     /** Fits distributions to measured durations. */
@@ -122,10 +130,21 @@ public final class Fit {
                 <= Math.max(SAME_MEAN, variation / Math.sqrt((double) count));
     }
 
+    private boolean keepsWait(double meanSquare) {
+        return Math.abs(meanSquare / meanSquare(values) - 1)
+                <= Math.max(SAME_WAIT, squareVariation / Math.sqrt((double) count));
+    }
+
+    static double meanSquare(double[] times) {
+        return StatUtils.sumSq(times) / times.length;
+    }
+
     private Optional<CandidateFit> constant() {
         double median = values[values.length / 2];
         double spread = values[(int) (RELIABLE * (values.length - 1))] - values[(int) (0.01 * (values.length - 1))];
-        return spread > ONE_TIME * median || Math.abs(StatUtils.mean(values) / median - 1) > SAME_MEAN
+        return spread > ONE_TIME * median
+                        || Math.abs(StatUtils.mean(values) / median - 1) > SAME_MEAN
+                        || !keepsWait(median * median)
                 ? Optional.empty()
                 : Optional.of(new CandidateFit("constant", ModelNumbers.text(median), 0, Double.NaN, Double.NaN));
     }
@@ -208,9 +227,10 @@ public final class Fit {
         // The values may represent more or fewer measurements.
         double scaled = likelihood * Math.min(count, values.length) / values.length;
         double distance = new KolmogorovSmirnovTest().kolmogorovSmirnovStatistic(distribution, values);
-        candidates.add(new CandidateFit(
-                family, Map.of(family, value), distance, 2 * parameters - 2 * scaled, distribution.getNumericalMean()));
-        if (DoubleStream.of(0.98, 0.99, RELIABLE).anyMatch(share -> misses(distribution, share))) {
+        double mean = distribution.getNumericalMean();
+        candidates.add(new CandidateFit(family, Map.of(family, value), distance, 2 * parameters - 2 * scaled, mean));
+        if (!keepsWait(distribution.getNumericalVariance() + mean * mean)
+                || DoubleStream.of(0.98, 0.99, RELIABLE).anyMatch(share -> misses(distribution, share))) {
             otherTails.add(family);
         }
     }
@@ -227,7 +247,9 @@ public final class Fit {
     private CandidateFit empirical() {
         double[] fewest = QUANTILES.stream()
                 .map(this::quantiles)
-                .filter(some -> keepsMean(StatUtils.mean(some)) && (some.length >= count || keepsTail(some)))
+                .filter(some -> keepsMean(StatUtils.mean(some))
+                        && keepsWait(meanSquare(some))
+                        && (some.length >= count || keepsTail(some)))
                 .findFirst()
                 .orElse(values);
         List<Object> quantiles =

@@ -164,15 +164,20 @@ class CalibrateTruthTest {
     @Tag("simulation")
     void workWithoutOverheadKeepsItsMeanAndItsTail() throws Exception {
         SplittableRandom random = new SplittableRandom(1);
-        for (int i = 0; i < 8; i++) {
-            String work = i % 2 == 0
-                    ? "{ bimodal: { short: 5ms, long: 50ms, share: 0.0%d } }".formatted(random.nextInt(100, 300))
-                    : "{ lognormal: { mean: 5ms, sigma: 0.%d } }".formatted(random.nextInt(10, 99));
-            assertThat(check(SERVICE.formatted("{ poisson: 30/s }", work, "speed: 1", "random"), "{}", 0))
+        for (int i = 0; i < 12; i++) {
+            String work = i % 3 == 2
+                    ? "{ hyperexponential: { phases: [{ share: 99.7%%, mean: 5ms }, { share: 0.3%%, mean: %dms }] } }"
+                            .formatted(random.nextInt(20, 40))
+                    : i % 3 == 0
+                            ? "{ bimodal: { short: 5ms, long: 50ms, share: 0.0%d } }"
+                                    .formatted(random.nextInt(100, 300))
+                            : "{ lognormal: { mean: 5ms, sigma: 0.%d } }".formatted(random.nextInt(10, 99));
+            assertThat(check(SERVICE.formatted("{ poisson: 300/s }", work, "speed: 1", "random"), "{}", 0))
                     .contains("work");
             Distribution own = work(null);
             Distribution fitted = work(folder.resolve("model" + runs + ".yaml"));
             assertThat(fitted.mean()).as(work).isCloseTo(own.mean(), withinPercentage(1));
+            assertThat(1 + fitted.cv2()).as(work).isCloseTo(1 + own.cv2(), withinPercentage(10));
             assertThat(p99(fitted)).as(work).isCloseTo(p99(own), withinPercentage(10));
         }
     }
