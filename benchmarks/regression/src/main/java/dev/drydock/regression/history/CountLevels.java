@@ -104,21 +104,22 @@ final class CountLevels implements Levels {
     public List<Curve> curves(String quantity, double margin) {
         double noise = noiseOfChain();
         counts.forEach(result -> place(result, noise));
-        return scales.values().stream()
-                .map(scale -> new Curve(
-                        benchmark,
-                        quantity,
-                        scale.getFirst().reference,
-                        scale.stream().map(Level::point).toList(),
-                        CountSteps.of(
-                                scale.stream()
-                                        .mapToDouble(each -> each.point.value())
-                                        .toArray(),
-                                at -> scale.get(at).tolerance,
-                                at -> scale.get(at).baseline,
-                                (earlier, later, since) -> isAlike(scale.get(earlier), scale.get(later), since)),
-                        hasGap || IntStream.range(1, scale.size()).anyMatch(at -> isUnsettled(scale, at))))
-                .toList();
+        return scales.values().stream().map(scale -> curve(quantity, scale)).toList();
+    }
+
+    private Curve curve(String quantity, List<Level> scale) {
+        CountSteps.Found found = CountSteps.of(
+                scale.stream().mapToDouble(each -> each.point.value()).toArray(),
+                at -> scale.get(at).tolerance,
+                at -> scale.get(at).baseline,
+                (earlier, later, since) -> isAlike(scale.get(earlier), scale.get(later), since));
+        return new Curve(
+                benchmark,
+                quantity,
+                scale.getFirst().reference,
+                scale.stream().map(Level::point).toList(),
+                found.steps(),
+                hasGap || !found.complete() || IntStream.range(1, scale.size()).anyMatch(at -> isUnsettled(scale, at)));
     }
 
     /** A comparison with a build of the current level knows more than the few numbers that were saved. */

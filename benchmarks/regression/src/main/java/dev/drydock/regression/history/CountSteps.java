@@ -2,6 +2,7 @@ package dev.drydock.regression.history;
 
 import dev.drydock.regression.AllocatedBytes;
 import dev.drydock.stats.Samples;
+import dev.drydock.stats.StepFit;
 import dev.drydock.stats.Steps.Step;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,8 +16,8 @@ import java.util.stream.IntStream;
  * whose processes allocate at one of two levels.
  */
 final class CountSteps {
-    /** Smallest relevant step of a count that is not exact. */
-    private static final double MIN_STEP = 0.04;
+    /** A lasting change of this share is searched for however noisy a count is. */
+    private static final double ALWAYS_RELEVANT = 0.04;
 
     /** A count that rises and falls back in more than one out of this many measurements is not exact. */
     private static final int OFTEN = 8;
@@ -25,6 +26,9 @@ final class CountSteps {
     private static final int JUMP = 4;
 
     private CountSteps() {}
+
+    /** @param complete false if noise may hide further steps */
+    record Found(List<Step> steps, boolean complete) {}
 
     static boolean isStep(double before, double after, double tolerance) {
         double apart = Math.abs(after - before);
@@ -44,7 +48,7 @@ final class CountSteps {
      * @param tolerance the relative change of each value that may be chance
      * @param baseline the index of the value from which each was scaled
      */
-    static List<Step> of(double[] values, IntToDoubleFunction tolerance, IntUnaryOperator baseline, Alike alike) {
+    static Found of(double[] values, IntToDoubleFunction tolerance, IntUnaryOperator baseline, Alike alike) {
         List<Step> steps = new ArrayList<>();
         int level = 0;
         for (int i = 1; i < values.length; i++) {
@@ -70,24 +74,36 @@ final class CountSteps {
         }
         // Only falls are evidence of noise, so that a further regression cannot hide the earlier ones.
         List<Step> falls = IntStream.range(1, steps.size())
-                .filter(i -> steps.get(i - 1).change() > 0 && steps.get(i).change() < 0)
+                .filter(i -> fallsBack(steps.get(i - 1), steps.get(i)))
                 .mapToObj(steps::get)
                 .toList();
-        if (falls.size() <= 2 || OFTEN * falls.size() <= values.length) {
-            return steps;
-        }
+        return falls.size() <= 2 || OFTEN * falls.size() <= values.length
+                ? new Found(steps, true)
+                : inNoise(values, falls, tolerance.applyAsDouble(values.length - 1));
+    }
+
+    /** Returns true if a step undoes most of a rise. */
+    private static boolean fallsBack(Step rise, Step next) {
+        return rise.after() > rise.before()
+                && next.after() < (rise.before() + rise.after()) / 2
+                && next.after() < next.before();
+    }
+
+    private static Found inNoise(double[] values, List<Step> falls, double tolerance) {
         double size = JUMP * median(falls, fall -> fall.before() - fall.after());
-        double share = Math.max(MIN_STEP, JUMP * median(falls, fall -> -fall.change()));
+        double share = JUMP * median(falls, fall -> -fall.change());
+        double margin = Math.min(ALWAYS_RELEVANT, share);
         List<Integer> jumps = IntStream.range(1, values.length)
                 .filter(i -> Math.abs(values[i] - values[i - 1])
                         > Math.max(size, share * Math.min(values[i], values[i - 1])))
                 .boxed()
                 .toList();
-        return KeptSteps.of(
+        List<Step> steps = KeptSteps.of(
                 values,
-                MIN_STEP,
+                tolerance,
                 some -> NoisySteps.of(
-                        some, jumps.stream().filter(at -> at < some.length).toList(), MIN_STEP));
+                        some, jumps.stream().filter(at -> at < some.length).toList(), margin));
+        return new Found(steps, StepFit.explains(steps, NoisySteps.aboveZero(values), margin));
     }
 
     private static double median(List<Step> steps, ToDoubleFunction<Step> value) {

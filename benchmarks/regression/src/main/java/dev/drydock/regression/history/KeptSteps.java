@@ -14,7 +14,7 @@ final class KeptSteps {
     private KeptSteps() {}
 
     /**
-     * Returns the steps that a search finds. If it found more regressions before a lasting rise, those stay.
+     * Returns the steps that a search finds. If it found as many regressions before a lasting rise, those stay.
      *
      * @param margin the smallest relative rise
      */
@@ -29,7 +29,7 @@ final class KeptSteps {
             return steps;
         }
         List<Step> earlier = of(Arrays.copyOf(values, rise), margin, search, rises - 1);
-        return regressions(steps) >= regressions(earlier)
+        return regressions(earlier) == 0 || regressions(steps) > regressions(earlier)
                 ? steps
                 : Stream.concat(earlier.stream(), steps.stream().filter(step -> step.at() >= rise))
                         .toList();

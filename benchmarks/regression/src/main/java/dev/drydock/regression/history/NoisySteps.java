@@ -91,14 +91,9 @@ final class NoisySteps {
         for (int i = 0; i <= jumps.size(); i++) {
             int from = i == 0 ? 0 : jumps.get(i - 1);
             int until = i < jumps.size() ? jumps.get(i) : values.length;
-            // The search takes logarithms, but a count may be 0.
-            double least = part(values, from, until).min();
-            double shift = least > 0 ? 0 : 1 - least;
-            List<Step> within = Steps.of(
-                    Arrays.stream(values, from, until)
-                            .map(value -> value + shift)
-                            .toArray(),
-                    margin);
+            double[] shifted = aboveZero(Arrays.copyOfRange(values, from, until));
+            double shift = shifted[0] - values[from];
+            List<Step> within = Steps.of(shifted, margin);
             if (i > 0) {
                 int end = within.isEmpty() ? until : from + within.getFirst().at();
                 steps.add(jump(values, level, from, end, margin));
@@ -123,6 +118,14 @@ final class NoisySteps {
                         > margin * Math.min(step.before(), step.after()))
                 .findFirst()
                 .orElse(single);
+    }
+
+    /** Shifts values so that they have logarithms, because a count may be 0. */
+    static double[] aboveZero(double[] values) {
+        double least = Samples.of(values).min();
+        return least > 0
+                ? values
+                : Arrays.stream(values).map(value -> value + 1 - least).toArray();
     }
 
     private static Samples part(double[] values, int from, int until) {

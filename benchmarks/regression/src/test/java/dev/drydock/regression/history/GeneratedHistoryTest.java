@@ -464,7 +464,9 @@ class GeneratedHistoryTest {
             assertThat(curve().steps().stream().map(Step::at).toList())
                     .as(() -> String.join("\n", lines))
                     .isEqualTo(
-                            CountSteps.of(bytes, any -> 0.005, at -> at - 1, (earlier, later, since) -> false).stream()
+                            CountSteps.of(bytes, any -> 0.005, at -> at - 1, (earlier, later, since) -> false)
+                                    .steps()
+                                    .stream()
                                     .map(Step::at)
                                     .toList());
         }
@@ -479,7 +481,8 @@ class GeneratedHistoryTest {
             double[] counts = IntStream.range(0, 40)
                     .mapToDouble(i -> Math.rint(random.nextGaussian(1000, random.nextInt(12) == 0 ? 100 : 25)))
                     .toArray();
-            assertThat(CountSteps.of(counts, any -> 0.005, any -> 0, (earlier, later, since) -> false))
+            assertThat(CountSteps.of(counts, any -> 0.005, any -> 0, (earlier, later, since) -> false)
+                            .steps())
                     .allMatch(step -> Math.abs(step.change()) > 0.005);
         }
     }

@@ -630,7 +630,7 @@ class ResultHistoryTest {
     }
 
     private static long rises(double[] counts) {
-        return CountSteps.of(counts, any -> 0, at -> at - 1, (earlier, later, since) -> false).stream()
+        return CountSteps.of(counts, any -> 0, at -> at - 1, (earlier, later, since) -> false).steps().stream()
                 .filter(step -> step.after() > step.before())
                 .count();
     }

@@ -16,6 +16,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -112,10 +113,11 @@ class StepErrorsTest {
         };
         List<Function<double[], List<Step>>> searches = List.of(
                 values -> NoisySteps.ofTimes(values, MARGIN),
-                values -> CountSteps.of(values, any -> 0, at -> at - 1, (earlier, later, since) -> false));
+                values -> CountSteps.of(values, any -> 0, at -> at - 1, (earlier, later, since) -> false)
+                        .steps());
         for (double[] history : histories) {
             for (int added = 1; added < 10; added++) {
-                for (double level : new double[] {110, 150}) {
+                for (double level : new double[] {104, 110, 150}) {
                     double[] more = Arrays.copyOf(history, history.length + added);
                     Arrays.fill(more, history.length, more.length, level);
                     searches.forEach(search -> assertThat(KeptSteps.regressions(search.apply(more)))
@@ -160,5 +162,24 @@ class StepErrorsTest {
                     Collections.nCopies(random.nextInt(1, Steps.SHORTEST), heights[random.nextInt(heights.length)]));
         }
         return times;
+    }
+
+    @Test
+    void aLastingRiseOfANoisyCountIsListedOrMarked() {
+        SplittableRandom random = new SplittableRandom(2);
+        for (int i = 0; i < HISTORIES; i++) {
+            int noise = 2 << random.nextInt(13);
+            int from = random.nextInt(20, 40);
+            double rise = noise * random.nextDouble(4, 20);
+            double[] counts = IntStream.range(0, from + random.nextInt(1, 20))
+                    .mapToDouble(at -> 10_000 + random.nextInt(noise) + (at < from ? 0 : Math.rint(rise)))
+                    .toArray();
+
+            CountSteps.Found found = CountSteps.of(counts, any -> 0, at -> at - 1, (earlier, later, since) -> false);
+
+            if (found.complete()) {
+                assertThat(found.steps()).as(Arrays.toString(counts)).anyMatch(step -> step.at() == from);
+            }
+        }
     }
 }
