@@ -33,7 +33,7 @@ runs:
       uses: actions/setup-java@v5
       with:
         distribution: temurin
-        java-version: 21
+        java-version: 25
         # This Java is for Drydock alone: the job keeps its JAVA_HOME, its PATH, and Maven's settings and toolchains.
         set-default: false
         overwrite-settings: false

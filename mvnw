@@ -29,13 +29,13 @@
 #   MVNW_VERBOSE - true: enable verbose log; debug: trace the mvnw script; others: silence the output
 # ----------------------------------------------------------------------------
 
-# Drydock: prefer a JDK 21 or newer over an older default java.
+# Drydock: prefer a JDK 25 or newer over an older default java.
 . "$(dirname "$0")/.mvn/jdk.sh"
 drydock_status=0
 drydock_find_jdk || drydock_status=$?
 [ "$drydock_status" -ne 2 ] || exit 1
-if [ "$drydock_status" -eq 0 ] && [ "$drydock_version" -ge 24 ]; then
-  # Maven's own libraries still use what these releases warn about.
+if [ "$drydock_status" -eq 0 ]; then
+  # Maven's own libraries still use what Java warns about.
   MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED ${MAVEN_OPTS-}"
 fi
 # The user's own collector and heap win over those of .mvn/jvm.config.

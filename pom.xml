@@ -86,7 +86,7 @@
     <!-- The project's repository; a placeholder until it has a public one. After a change, run .ci/address.sh. -->
     <drydock.address>https://example.org/OWNER/drydock</drydock.address>
 
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
@@ -96,44 +96,46 @@
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <commons-math.version>3.6.1</commons-math.version>
-    <xchart.version>4.0.3</xchart.version>
+    <xchart.version>4.0.4</xchart.version>
     <echarts.version>5.5.0</echarts.version>
     <j2html.version>1.6.0</j2html.version>
     <progressbar.version>0.10.2</progressbar.version>
-    <jline.version>3.30.16</jline.version>
+    <jline.version>4.7.1</jline.version>
     <docker-java.version>3.7.1</docker-java.version>
     <immutables.version>2.12.3</immutables.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <prometheus.version>1.10.0</prometheus.version>
     <netty.version>4.2.22.Final</netty.version>
-    <record-builder.version>52</record-builder.version>
-    <!-- From 0.15 on, TeaVM emits try_table, which needs Chromium 137, Firefox 131 or Safari 18.4. -->
+    <record-builder.version>53</record-builder.version>
+    <!-- From 0.14 on, TeaVM drops classes that are only found by name. With 0.16 the lab page is too large for a mail even without
+         them. From 0.15 on it emits try_table, which needs Chromium 137, Firefox 131 or Safari 18.4. -->
     <teavm.version>0.13.1</teavm.version>
     <xz.version>1.13</xz.version>
-    <asm.version>9.10.1</asm.version>
+    <asm.version>9.11.1</asm.version>
     <jmh.version>1.37</jmh.version>
     <!-- Only for the benchmark of the grader; the packages do not contain it. -->
-    <pitest.version>1.30.2</pitest.version>
+    <pitest.version>1.31.0</pitest.version>
     <!-- Only for scenarios/spark; the packages do not contain it. -->
-    <spark.version>4.2.1</spark.version>
+    <spark.version>4.3.0</spark.version>
 
     <!-- The manual's site. Site.java names the version of lunr too. -->
     <commonmark.version>0.33.0</commonmark.version>
     <lunr.version>2.3.9</lunr.version>
     <jasperreports-fonts.version>7.1.1</jasperreports-fonts.version>
 
+    <!-- JUnit stays at 5, which users' projects have. jqwik 1.10 prints unrelated text into the output of tests. -->
     <junit.version>5.14.5</junit.version>
     <jqwik.version>1.9.3</jqwik.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.1</archunit.version>
-    <axe.version>4.11.1</axe.version>
-    <!-- Only for the tests in scenarios/brokers. -->
+    <axe.version>4.14.1</axe.version>
+    <!-- Only for the tests in scenarios/brokers. Kafka and gRPC have the versions that the models follow. -->
     <kafka.version>4.1.1</kafka.version>
     <amqp-client.version>5.39.0</amqp-client.version>
     <grpc-oracle.version>1.83.1</grpc-oracle.version>
 
-    <error-prone.version>2.50.0</error-prone.version>
+    <error-prone.version>2.54.0</error-prone.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
     <!-- Peers that the benchmarks run beside us. -->
@@ -141,7 +143,7 @@
     <dsol.version>4.3.2</dsol.version>
     <cloudsimplus.version>8.5.7</cloudsimplus.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <jna.version>5.18.1</jna.version>
+    <jna.version>5.19.1</jna.version>
     <microraft.version>0.9</microraft.version>
     <!-- jetcd brings its own grpc-core, which must be of grpc.version: change the two together. -->
     <jetcd.version>0.8.6</jetcd.version>
@@ -512,7 +514,6 @@
   </dependencies>
 
   <build>
-    <!-- Debian 12 has Maven 3.8. Surefire 3.7, the source plugin 3.5 and the exec plugin 3.8 need Maven 3.9. -->
     <pluginManagement>
       <plugins>
         <plugin>
@@ -536,7 +537,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${test.pages} ${surefire.jvm.args}</argLine>
             <forkCount>${test.forks}</forkCount>
@@ -576,7 +577,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -684,6 +685,27 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.7.0</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                  <message>Drydock needs Maven 3.10 or newer, not ${maven.version}: use ./mvnw</message>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Sources beside each jar, so that other projects' editors show the Javadoc. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -702,12 +724,12 @@
         <executions>
           <execution>
             <!-- The id is what Maven prints when it finds none. -->
-            <id>Drydock needs a JDK 21 or newer: install one, or set JAVA_HOME to it</id>
+            <id>Drydock needs a JDK 25 or newer: install one, or set JAVA_HOME to it</id>
             <goals>
               <goal>select-jdk-toolchain</goal>
             </goals>
             <configuration>
-              <version>[21,)</version>
+              <version>[25,)</version>
             </configuration>
           </execution>
         </executions>
@@ -747,7 +769,7 @@
               <dependency>
                 <groupId>org.codehaus.plexus</groupId>
                 <artifactId>plexus-compiler-javac-errorprone</artifactId>
-                <version>2.15.0</version>
+                <version>2.16.2</version>
               </dependency>
               <dependency>
                 <groupId>com.google.errorprone</groupId>

@@ -1,6 +1,6 @@
 # shellcheck shell=sh
 # Finds Java for ./mvnw, ./drydock and start.sh, which source this (POSIX sh). drydock_find_jdk sets JAVA_HOME to the JDK that
-# DRYDOCK_JAVA_HOME names, or else to a JDK 21 or newer from JAVA_HOME, PATH or the usual folders. drydock_read_options finds the
+# DRYDOCK_JAVA_HOME names, or else to a JDK 25 or newer from JAVA_HOME, PATH or the usual folders. drydock_read_options finds the
 # user's options for it.
 
 # What is needed: a JDK; or "Java", which may be without a compiler.
@@ -27,11 +27,11 @@ drydock_jdk_version() {
   printf '%s' "$drydock_version"
 }
 
-# Takes $1 as JAVA_HOME when it is a JDK 21 or newer.
+# Takes $1 as JAVA_HOME when it is a JDK 25 or newer.
 drydock_take_jdk() {
   [ -n "$1" ] || return 1
   drydock_read_version "$1"
-  [ -n "$drydock_version" ] && [ "$drydock_version" -ge 21 ] || return 1
+  [ -n "$drydock_version" ] && [ "$drydock_version" -ge 25 ] || return 1
   JAVA_HOME=$1
   export JAVA_HOME
 }
@@ -71,7 +71,7 @@ drydock_home_of() {
 drydock_find_jdk() {
   if [ -n "${DRYDOCK_JAVA_HOME-}" ]; then
     drydock_take_jdk "$DRYDOCK_JAVA_HOME" && return 0
-    echo "drydock: DRYDOCK_JAVA_HOME must be the folder of $drydock_needs 21 or newer, but $(drydock_jdk_problem "$DRYDOCK_JAVA_HOME")" >&2
+    echo "drydock: DRYDOCK_JAVA_HOME must be the folder of $drydock_needs 25 or newer, but $(drydock_jdk_problem "$DRYDOCK_JAVA_HOME")" >&2
     return 2
   fi
   drydock_take_jdk "${JAVA_HOME-}" && return 0
@@ -91,7 +91,7 @@ drydock_require_jdk() {
   drydock_status=0
   drydock_find_jdk || drydock_status=$?
   [ "$drydock_status" -ne 0 ] || return 0
-  [ "$drydock_status" -eq 2 ] || echo "drydock: needs $drydock_needs 21 or newer: install one, or set DRYDOCK_JAVA_HOME to its folder" >&2
+  [ "$drydock_status" -eq 2 ] || echo "drydock: needs $drydock_needs 25 or newer: install one, or set DRYDOCK_JAVA_HOME to its folder" >&2
   exit 3
 }
 

@@ -1,6 +1,6 @@
 # Copy these jobs to .gitlab-ci.yml. Keep .drydock, and delete the jobs that you do not need.
 .drydock:
-  image: maven:3-eclipse-temurin-21
+  image: maven:3-eclipse-temurin-25
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
   variables:

@@ -57,7 +57,7 @@
               <goal>select-jdk-toolchain</goal>
             </goals>
             <configuration>
-              <version>[21,)</version>
+              <version>[25,)</version>
               <useJdk>Never</useJdk>
             </configuration>
           </execution>

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The steps of action.yml, which GitHub runs:
 #
-#   action.sh java   sets the outputs "home", a JDK 21 or newer or nothing, and "libraries", a key for the cache
+#   action.sh java   sets the outputs "home", a JDK 25 or newer or nothing, and "libraries", a key for the cache
 #   action.sh run    runs Drydock with $DRYDOCK_ARGUMENTS in $DRYDOCK_FOLDER, and ends with its exit status
 set -euo pipefail
 
@@ -12,7 +12,7 @@ find_java() {
   local version folder
   DRYDOCK_JAVA_HOME=
   while read -r version folder; do
-    if [ -z "$DRYDOCK_JAVA_HOME" ] && [ "$version" -ge 21 ] && [ -x "$folder/bin/javac" ]; then
+    if [ -z "$DRYDOCK_JAVA_HOME" ] && [ "$version" -ge 25 ] && [ -x "$folder/bin/javac" ]; then
       DRYDOCK_JAVA_HOME=$folder
     fi
   done < <(env | sed -n 's/^JAVA_HOME_\([0-9][0-9]*\)_[A-Za-z0-9]*=/\1 /p' | sort -rn)

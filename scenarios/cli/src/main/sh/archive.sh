@@ -50,16 +50,12 @@ drydock_make_archive() {
     *' --quiet '*) ;;
     *) echo "Preparing faster starts (once, some seconds) ..." >&2 ;;
   esac
-  case $drydock_archive in
-    *.jsa) drydock_train -XX:ArchiveClassesAtExit="$drydock_draft/classes" ;;
-    *)
-      # Without machine code, because machines with different processors may share a home folder. Without profiles, because Java would
-      # be slow to optimise what these short commands hardly use.
-      set -- -XX:AOTConfiguration="$drydock_draft/list" "$drydock_native" -XX:+UnlockDiagnosticVMOptions -XX:+IgnoreUnrecognizedVMOptions \
-        -XX:-AOTAdapterCaching -XX:-AOTRecordTraining
-      drydock_train "$@" -XX:AOTMode=record && drydock_train "$@" -XX:AOTMode=create -XX:AOTCache="$drydock_draft/classes"
-      ;;
-  esac || rm -f "$drydock_draft/classes"
+  # Without machine code, because machines with different processors may share a home folder. Without profiles, because Java would
+  # be slow to optimise what these short commands hardly use.
+  set -- -XX:AOTConfiguration="$drydock_draft/list" "$drydock_native" -XX:+UnlockDiagnosticVMOptions -XX:+IgnoreUnrecognizedVMOptions \
+    -XX:-AOTAdapterCaching -XX:-AOTRecordTraining
+  { drydock_train "$@" -XX:AOTMode=record && drydock_train "$@" -XX:AOTMode=create -XX:AOTCache="$drydock_draft/classes"; } ||
+    rm -f "$drydock_draft/classes"
   drydock_remove_unused "${drydock_archive%/*}"
   {
     touch "$drydock_draft/classes"
@@ -73,7 +69,7 @@ drydock_make_archive() {
 }
 
 # Sets drydock_archive to a valid archive; or fails, and sets it to the file to make. That is beside the jars or, if their folder is
-# read-only, in the user's cache. From Java 25 on it is an ahead-of-time cache, which starts faster still. Packages cannot carry one,
+# read-only, in the user's cache. It is an ahead-of-time cache, which starts faster than a .jsa file. Packages cannot carry one,
 # because it has other bytes in every build.
 drydock_find_archive() {
   drydock_build=
@@ -81,10 +77,8 @@ drydock_find_archive() {
   drydock_release=$(cksum <"${drydock_java%/bin/java}/release")
   drydock_archive=$drydock_app/classes-${drydock_build:-0}-${drydock_release%% *}.jsa
   drydock_is_valid "$drydock_archive" && return
-  if [ "$drydock_version" -ge 25 ]; then
-    drydock_archive=${drydock_archive%.jsa}.aot
-    drydock_is_valid "$drydock_archive" && return
-  fi
+  drydock_archive=${drydock_archive%.jsa}.aot
+  drydock_is_valid "$drydock_archive" && return
   [ ! -w "$drydock_app" ] || return 1
   drydock_archive=$drydock_cache/${drydock_archive##*/}
   drydock_is_valid "$drydock_archive"

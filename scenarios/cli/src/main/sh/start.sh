@@ -177,8 +177,7 @@ while [ -n "$drydock_rest" ]; do
       ;;
     -agentlib:jdwp* | -Xrunjdwp* | -XX:StartFlightRecording* | -XX:AOTCacheOutput=* | -XX:AOTConfiguration=* | -XX:ArchiveClassesAtExit=* | \
       -Xshare:dump | -XX:+AutoCreateSharedArchive) drydock_try=-Xinternalversion ;;
-    -Xmx[1-9][gG] | -Xmx[1-9][0-9][0-9][mM] | -XX:TieredStopAtLevel=[0-4] | -Dfile.encoding=UTF-8) ;;
-    -XX:AOTCache=*) [ "$drydock_version" -ge 25 ] || drydock_try=${drydock_try:---dry-run} ;;
+    -Xmx[1-9][gG] | -Xmx[1-9][0-9][0-9][mM] | -XX:TieredStopAtLevel=[0-4] | -Dfile.encoding=UTF-8 | -XX:AOTCache=*) ;;
     *) drydock_try=${drydock_try:---dry-run} ;;
   esac
 done

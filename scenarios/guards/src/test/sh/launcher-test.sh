@@ -64,8 +64,8 @@ grep -q 'raft/leader-crash-five-regions' "$work/out" || fail "list names the rea
 [ ! -s "$work/err" ] || fail "the second start is silent, but said: $(cat "$work/err")"
 [ "$(builds)" = 1 ] || fail "the second start does not build"
 
-# Java 21 does not know the option, and Java 25 refuses it beside an archive of classes.
-DRYDOCK_OPTS='-XX:+IgnoreUnrecognizedVMOptions -XX:AOTCache=none.aot' "$tree/drydock" --version >"$work/out" 2>&1 ||
+# Java refuses this option beside an archive of classes.
+DRYDOCK_OPTS='-XX:AOTCache=none.aot' "$tree/drydock" --version >"$work/out" 2>&1 ||
   fail "with an ahead-of-time cache: $(cat "$work/out")"
 for variable in DRYDOCK_OPTS JAVA_TOOL_OPTIONS; do
   env "$variable=-Xshare:off" "$tree/drydock" --version >"$work/out" 2>&1 || fail "with -Xshare:off in $variable: $(cat "$work/out")"
@@ -131,9 +131,9 @@ cp -p "$work/echo/bin/java" "$work/echo/bin/javac"
   lacks() {
     ! grep -q -e "$1" "$work/out" || fail "a start must not print /$1/: $(cat "$work/out")"
   }
-  # archives VERSION MAKE USE OFF: the options with which this Java makes an archive, uses one, and uses none.
+  # archives MAKE USE OFF: the options with which a user makes an archive, uses one, and uses none.
   archives() {
-    echo "JAVA_VERSION=\"$1\"" >"$work/echo/release"
+    echo 'JAVA_VERSION="25"' >"$work/echo/release"
     rm -rf "$app"/classes-*
     mkdir -p "$app/spark"
     "$tree/drydock" run --engine spark >"$work/out" 2>&1
@@ -151,19 +151,19 @@ cp -p "$work/echo/bin/java" "$work/echo/bin/javac"
     [ ! -f "$app/classes-unused.aot" ] || fail "an unused archive is removed"
     : >"$made"
     starts 0 Preparing
-    starts 0 "$3=$made"
+    starts 0 "-XX:AOTCache=$made"
     lacks Preparing
-    starts 0 Drydock DRYDOCK_OPTS="$2=$work/mine"
+    starts 0 Drydock DRYDOCK_OPTS="$1=$work/mine"
     mv "$work/mine" "$work/my own"
-    starts 0 'VerifySharedSpaces$' _JAVA_OPTIONS="$3='$work/my own'"
+    starts 0 'VerifySharedSpaces$' _JAVA_OPTIONS="$2='$work/my own'"
     echo more | cat "$work/my own" - >"$work/damaged"
-    starts 0 'starting without' DRYDOCK_OPTS="$3=$work/damaged"
+    starts 0 'starting without' DRYDOCK_OPTS="$2=$work/damaged"
     echo new >"$app/more.jar"
-    starts 0 "$4\$" _JAVA_OPTIONS="$3='$work/my own'"
+    starts 0 "$3\$" _JAVA_OPTIONS="$2='$work/my own'"
     starts 0 Preparing
   }
-  archives 21 -XX:ArchiveClassesAtExit -XX:SharedArchiveFile -Xshare:off
-  archives 25 -XX:AOTCacheOutput -XX:AOTCache -XX:AOTMode=off
+  archives -XX:ArchiveClassesAtExit -XX:SharedArchiveFile -Xshare:off
+  archives -XX:AOTCacheOutput -XX:AOTCache -XX:AOTMode=off
   echo '-XX:+UseZGC -Xmx1g' >"$work/options"
   for variable in DRYDOCK_OPTS JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS; do
     for value in '-XX:+UseG1GC -XX:MaxRAMPercentage=10' "-XX:VMOptionsFile=$work/options"; do
@@ -290,7 +290,7 @@ for tool in sh dirname readlink find head tr cksum sed; do
 done
 env -i PATH="$work/few" HOME="$work" "$tree/drydock" list >/dev/null 2>"$work/err" || status=$?
 [ "$status" = 3 ] || fail "without a JDK it is status 3, not $status"
-grep -q 'needs a JDK 21 or newer' "$work/err" || fail "without a JDK it says what to do"
+grep -q 'needs a JDK 25 or newer' "$work/err" || fail "without a JDK it says what to do"
 
 cp "$home/.mvn/jdk.sh" "$tree/.mvn/jdk.sh"
 "$tree/drydock" list >/dev/null 2>&1 || fail "with a JDK again"

@@ -50,7 +50,7 @@ project() {
   <artifactId>$1</artifactId>
   <version>1</version>
   <properties>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
 POM
@@ -99,8 +99,6 @@ cd chain-replication
 mv "$package" "$work/moved"
 ends 1 usual_maven validate
 prints 'Could not find artifact dev.drydock:drydock-bom.* in drydock .file:'
-# Maven 3.8 makes the folder that it misses.
-rm -rf "$package"
 mv "$work/moved" "$package"
 ends 0 usual_maven package
 prints 'Tests run: [1-9][0-9]+, Failures: 0, Errors: 0, Skipped: 0$'
@@ -108,9 +106,9 @@ ends 0 drydock run scenario.yaml --plugin target/chain-replication.jar --trials 
 printf '%s\n' 'write n1 x=1' deliver 'entry 1' >"$work/play"
 ends 0 drydock play chain-replication --plugin target/chain-replication.jar <"$work/play"
 prints 'Copy after=0 commands=1 committed=0' 'n1 commits up to entry 1: it is durable on a majority' 'n1 applies x=1'
-sed -i 's/\[21,)/[999,)/' pom.xml
+sed -i 's/\[25,)/[999,)/' pom.xml
 ends 1 usual_maven validate
-prints 'ERROR.*This project needs a JDK 21 or newer'
+prints 'ERROR.*This project needs a JDK 25 or newer'
 
 echo "a new policy, and the libraries of its tests"
 cd ..

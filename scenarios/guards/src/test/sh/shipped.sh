@@ -80,7 +80,7 @@ plugins() {
   sed -i 's/-> onRequest(state, request, effects);/-> throw new IllegalStateException("planted");/' broken-node/src/main/java/*/BrokenNode.java
   sed -i 's/int first = context.*/int first = context.random().nextInt(1) \/ (choices - choices);/' broken-choice/src/main/java/*/BrokenChoice.java
   mkdir -p target/classes/META-INF/services
-  "$JAVA_HOME/bin/javac" -J-XX:TieredStopAtLevel=1 --release 21 -nowarn -cp "$package/lib/*" -d target/classes ./*/src/main/java/*/*.java
+  "$JAVA_HOME/bin/javac" -J-XX:TieredStopAtLevel=1 --release 25 -nowarn -cp "$package/lib/*" -d target/classes ./*/src/main/java/*/*.java
   for kind in ./*/src/main/resources/META-INF/services/*; do
     cat "$kind" >>"target/classes/META-INF/services/${kind##*/}"
   done

@@ -85,7 +85,7 @@ public class Forgetful implements StoreSystem, StoreSystem.Client {
     public boolean compareAndSet(String key, String expected, String value) { return false; }
 }
 JAVA
-"$JAVA_HOME/bin/javac" -J-XX:TieredStopAtLevel=1 --release 21 -cp "$package/lib/*" -d classes Forgetful.java
+"$JAVA_HOME/bin/javac" -J-XX:TieredStopAtLevel=1 --release 25 -cp "$package/lib/*" -d classes Forgetful.java
 "$JAVA_HOME/bin/jar" cf forgetful.jar -C classes .
 # An interrupted run does not replace a complete one.
 ends 3 "${live[@]}" --plugin forgetful.jar --system forgetful --fleet local --no-compare --set duration=4s --set 'faults=[]' \

@@ -14,7 +14,7 @@ if defined DRYDOCK_JAVA_HOME (
   for %%I in (java.exe java.cmd java.bat) do call :ask "%%~$PATH:I"
 )
 if not defined drydock_java (
-  echo drydock: needs Java 21 or newer: install it, or set DRYDOCK_JAVA_HOME to its folder 1>&2
+  echo drydock: needs Java 25 or newer: install it, or set DRYDOCK_JAVA_HOME to its folder 1>&2
   exit /b 3
 )
 rem The user's own Java, for benchmarks. A backslash at its end would escape the quote after it.
@@ -26,7 +26,7 @@ if defined SPARK_HOME for %%P in (java.lang java.lang.invoke java.lang.reflect j
 rem The user's own heap wins.
 set "drydock_heap=-XX:MaxRAMPercentage=50 -XX:+UseCompressedOops"
 set | findstr /b /i "DRYDOCK_OPTS= JAVA_TOOL_OPTIONS= JDK_JAVA_OPTIONS= _JAVA_OPTIONS=" | findstr "Xmx MaxHeapSize MaxRAM" >nul && set "drydock_heap="
-"%drydock_java%" %drydock_opens% -Xshare:auto -XX:-OmitStackTraceInFastThrow %drydock_heap% -Djava.awt.headless=true -Djdk.console=java.base -Ddrydock.terminal=auto "-Ddrydock.home=%drydock_home%" "-Ddrydock.app=%drydock_home%\lib" "-Ddrydock.user.java.home=%drydock_user_jdk%" %DRYDOCK_OPTS% -cp "%drydock_home%\lib\*" dev.drydock.cli.Drydock %*
+"%drydock_java%" %drydock_opens% -Xshare:auto -XX:-OmitStackTraceInFastThrow %drydock_heap% -Djava.awt.headless=true -Ddrydock.terminal=auto "-Ddrydock.home=%drydock_home%" "-Ddrydock.app=%drydock_home%\lib" "-Ddrydock.user.java.home=%drydock_user_jdk%" %DRYDOCK_OPTS% -cp "%drydock_home%\lib\*" dev.drydock.cli.Drydock %*
 if not %errorlevel%==1 exit /b %errorlevel%
 rem Status 1 means a failed check, but a Java that cannot start has it too. Agents and recordings must not run twice.
 set | findstr "agentlib: agentpath: javaagent: StartFlightRecording AOTCacheOutput ArchiveClassesAtExit" >nul && exit /b 1
@@ -48,6 +48,6 @@ exit /b
 rem Takes the Java in a folder if it is new enough and none was found before.
 :take
 if defined drydock_java exit /b
-findstr /r /c:"^JAVA_VERSION=.2[1-9]" /c:"^JAVA_VERSION=.[3-9][0-9]" "%~1\release" >nul 2>&1
+findstr /r /c:"^JAVA_VERSION=.2[5-9]" /c:"^JAVA_VERSION=.[3-9][0-9]" "%~1\release" >nul 2>&1
 if not errorlevel 1 set "drydock_java=%~1\bin\java.exe"
 exit /b

@@ -351,12 +351,7 @@ final class Processes {
         }
     }
 
-    /**
-     * Starts a task on a thread of its own. If it throws, the run fails.
-     *
-     * The thread is not virtual. Before Java 24, a virtual thread that waits for a process while it holds a monitor keeps its
-     * carrier, and a few of those can deadlock the HTTP client.
-     */
+    /** Starts a task on a thread of its own. If it throws, the run fails. */
     Thread beside(Runnable task) {
         return Thread.ofPlatform()
                 .daemon()

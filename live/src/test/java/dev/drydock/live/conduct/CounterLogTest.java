@@ -19,14 +19,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CounterLogTest {
-    /** Java 21 can deadlock otherwise; later versions would not show it. */
-    @Test
-    void readingsWaitForTheirTurnOnPlatformThreads() throws Exception {
-        try (ControlPorts ports = new ControlPorts()) {
-            assertThat(ports.processes.beside(() -> {}).isVirtual()).isFalse();
-        }
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"running", "paused", "killed"})
     void noTimingOutlivesTheWarmupWhateverTheStateOfItsProcess(String state) throws Exception {

@@ -139,7 +139,7 @@ final class PlugInCompiler {
                 .collect(Collectors.joining(File.pathSeparator));
         List<String> arguments =
                 new ArrayList<>(List.of("-d", Files.createDirectories(classes).toString(), "-cp", classPath));
-        arguments.addAll(List.of("--release", "21", "-encoding", "UTF-8", "-g", "-parameters"));
+        arguments.addAll(List.of("--release", "25", "-encoding", "UTF-8", "-g", "-parameters"));
         arguments.addAll(List.of("-proc:none", "-implicit:none", "-nowarn", "-Xmaxerrs", "5"));
         java.forEach(file -> arguments.add(file.toString()));
         Tool.Result result = Javac.run(arguments, Path.of("").toAbsolutePath());

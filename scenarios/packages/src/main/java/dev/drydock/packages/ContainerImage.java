@@ -82,7 +82,6 @@ record ContainerImage(
                 // No collector is named: Java would refuse to start if the user named another.
                 "-Ddrydock.heap.variable=JDK_JAVA_OPTIONS",
                 "-Djava.awt.headless=true",
-                "-Djdk.console=java.base",
                 "-Ddrydock.terminal=auto",
                 "-Ddrydock.home=" + HOME,
                 "-Ddrydock.app=" + HOME + "/lib",

@@ -27,7 +27,7 @@ record Documentation(Path checkout, Path folder) {
             bin/drydock play election                    # a lesson, step by step
             ```
 
-            An archive without its own Java [needs Java 21 or newer](docs/install.md). [`manual.html`](manual.html) is the manual, with search.""";
+            An archive without its own Java [needs Java 25 or newer](docs/install.md). [`manual.html`](manual.html) is the manual, with search.""";
 
     /** Writes the pages; everything else that they link to must have been written. */
     void write() throws IOException {

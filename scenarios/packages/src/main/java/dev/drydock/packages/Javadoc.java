@@ -33,10 +33,8 @@ record Javadoc(Path checkout, String version) {
         arguments.addAll(List.of("-Xdoclint:all,-missing", "-encoding", "UTF-8", "-d", folder.toString()));
         arguments.addAll(List.of("-doctitle", title, "-windowtitle", title, "-classpath"));
         arguments.add(ClassPath.entries().stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
-        if (Runtime.version().feature() >= 23) {
-            // They would take 4 MB.
-            arguments.add("--no-fonts");
-        }
+        // They would take 4 MB.
+        arguments.add("--no-fonts");
         List<String> titles = project.texts("//groups/group/title");
         List<String> packages = project.texts("//groups/group/packages");
         for (int i = 0; i < titles.size(); i++) {

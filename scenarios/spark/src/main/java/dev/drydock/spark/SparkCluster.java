@@ -175,7 +175,7 @@ final class SparkCluster implements Cluster {
         }
         if (message.contains("UnsupportedClassVersionError")) {
             return new EnvironmentException(
-                    "Spark's workers must run Java 21 or newer: set JAVA_HOME for them, and start them again", problem);
+                    "Spark's workers must run Java 25 or newer: set JAVA_HOME for them, and start them again", problem);
         }
         return new EnvironmentException(
                 "Spark at " + master.url() + " failed: "

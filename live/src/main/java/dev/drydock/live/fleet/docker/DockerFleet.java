@@ -48,7 +48,7 @@ public final class DockerFleet implements ProcessFleet {
     /**
      * Options of a fleet.
      *
-     * @param base an image with Java 21 or newer that the engine has, to use instead of one built from this machine's
+     * @param base an image with Java 25 or newer that the engine has, to use instead of one built from this machine's
      *     Java
      * @param plugins additional jars for the class path of every process
      * @param graceNanos how long to wait after this program is terminated (Ctrl-C) for the results to be collected,

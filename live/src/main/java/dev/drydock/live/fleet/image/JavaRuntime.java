@@ -33,7 +33,7 @@ public final class JavaRuntime {
 
     /** The alternative if no runtime can be created. */
     static final String ANOTHER_IMAGE =
-            "use an image with Java 21 or newer: 'docker pull eclipse-temurin:21', then --base eclipse-temurin:21";
+            "use an image with Java 25 or newer: 'docker pull eclipse-temurin:25', then --base eclipse-temurin:25";
 
     /** Libraries for windows, sound and pictures. Processes need none of them, and they need much that a server lacks. */
     private static final Pattern DESKTOP =

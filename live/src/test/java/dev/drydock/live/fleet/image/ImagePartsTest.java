@@ -83,7 +83,7 @@ class ImagePartsTest {
                 .isInstanceOf(FleetException.class)
                 .hasMessageContaining("the JDK in " + folder + " cannot link a runtime for containers")
                 .hasMessageContaining("without the folder jmods")
-                .hasMessageContaining("--base eclipse-temurin:21")
+                .hasMessageContaining("--base eclipse-temurin:25")
                 .hasMessageContaining("lib/ct.sym has been modified");
     }
 

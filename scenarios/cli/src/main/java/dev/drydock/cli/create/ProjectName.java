@@ -43,7 +43,7 @@ record ProjectName(String inScenarios, String ofClass, String ofPackage) {
                     + " already exists in Java or in the example; choose another name, such as my-" + name);
         }
         String derived = ofPackage == null ? name.replace("-", "") : ofPackage;
-        if (!SourceVersion.isName(derived, SourceVersion.RELEASE_21) || (derived + '.').startsWith("java.")) {
+        if (!SourceVersion.isName(derived, SourceVersion.RELEASE_25) || (derived + '.').startsWith("java.")) {
             throw new InputException(
                     "'" + derived + "' cannot be a package in Java; name another with --package, such as"
                             + " --package com.example." + name.replace("-", "_"));

@@ -37,7 +37,7 @@ final class FleetOptions {
     @Option(
             names = "--base",
             paramLabel = "IMAGE",
-            description = "Base image with Java 21 or newer. The image must already be available to the Docker"
+            description = "Base image with Java 25 or newer. The image must already be available to the Docker"
                     + " engine. Default: an image built from the local Java installation.")
     private String base;
 

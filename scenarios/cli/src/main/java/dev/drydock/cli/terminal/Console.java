@@ -137,7 +137,7 @@ public final class Console {
 
     /**
      * Returns true if a stream is a terminal. Where the launcher is not a shell script, as on Windows and in a container,
-     * it leaves the question to Java, with an option by which Java 22 to 24 answer it too.
+     * it leaves the question to Java.
      */
     @SuppressWarnings("SystemConsoleNull")
     private static boolean isTerminal(String stream) {

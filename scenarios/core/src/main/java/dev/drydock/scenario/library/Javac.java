@@ -27,7 +27,7 @@ public final class Javac {
     /**
      * Runs it; as a process, in this folder.
      *
-     * @throws EnvironmentException if there is no compiler for Java 21
+     * @throws EnvironmentException if there is no compiler for Java 25
      */
     public static Tool.Result run(List<String> arguments, Path folder) throws IOException {
         Optional<ToolProvider> own = ToolProvider.findFirst("javac");
@@ -39,14 +39,14 @@ public final class Javac {
         }
         for (Path javac : candidates()) {
             Tool.Result version = Tool.run(List.of(javac.toString(), "-version"), folder);
-            if (version.status() == 0 && version.text().matches("(?s).*javac (2[1-9]|[3-9]\\d)\\b.*")) {
+            if (version.status() == 0 && version.text().matches("(?s).*javac (2[5-9]|[3-9]\\d)\\b.*")) {
                 List<String> command = new ArrayList<>(List.of(javac.toString()));
                 ChildOptions.fitted(JVM, System.getenv()).forEach(option -> command.add("-J" + option));
                 command.addAll(arguments);
                 return Tool.run(command, folder);
             }
         }
-        throw new EnvironmentException("compiling Java needs a JDK 21 or newer, but the Java that runs Drydock has no"
+        throw new EnvironmentException("compiling Java needs a JDK 25 or newer, but the Java that runs Drydock has no"
                 + " compiler, and no other was found; install a JDK, or set JAVA_HOME to its folder");
     }
 

@@ -73,7 +73,7 @@ public final class Build {
     /** Helpers are only on the source path, so one that nothing uses, such as a test, need not compile. */
     private Outcome compile(Path staged, Path classes) throws IOException {
         List<String> arguments = new ArrayList<>(List.of("-d", classes.toString(), "-sourcepath", staged.toString()));
-        arguments.addAll(List.of("-cp", StudentClasses.forCompiler(), "--release", "21", "-encoding", "UTF-8"));
+        arguments.addAll(List.of("-cp", StudentClasses.forCompiler(), "--release", "25", "-encoding", "UTF-8"));
         arguments.addAll(List.of("-g", "-proc:none", "-nowarn", "-Xmaxerrs", "10"));
         String packageName = InterimPackage.of(submission);
         Path sources = Files.createDirectories(staged.resolve(packageName));
