@@ -528,9 +528,6 @@
             <compilerArgs>
               <arg>${javac.lints}</arg>
               <arg>${warnings}</arg>
-              <!-- For a compiler of another JDK than Maven's. Otherwise it runs inside Maven, with .mvn/jvm.config. -->
-              <arg>-J-XX:TieredStopAtLevel=1</arg>
-              <arg>-J-XX:+UseSerialGC</arg>
             </compilerArgs>
           </configuration>
         </plugin>
@@ -553,11 +550,6 @@
               </configurationParameters>
             </properties>
           </configuration>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-toolchains-plugin</artifactId>
-          <version>3.3.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -697,6 +689,10 @@
             </goals>
             <configuration>
               <rules>
+                <requireJavaVersion>
+                  <version>[25,)</version>
+                  <message>Drydock needs a JDK 25 or newer, not ${java.version}: use ./mvnw, or set JAVA_HOME to one</message>
+                </requireJavaVersion>
                 <requireMavenVersion>
                   <version>[3.10,)</version>
                   <message>Drydock needs Maven 3.10 or newer, not ${maven.version}: use ./mvnw</message>
@@ -715,22 +711,6 @@
             <goals>
               <goal>jar-no-fork</goal>
             </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- The id is what Maven prints when it finds none. -->
-            <id>Drydock needs a JDK 25 or newer: install one, or set JAVA_HOME to it</id>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-            <configuration>
-              <version>[25,)</version>
-            </configuration>
           </execution>
         </executions>
       </plugin>

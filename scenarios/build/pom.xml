@@ -13,11 +13,6 @@
   <name>Drydock: build</name>
   <description>What the build of the program needs besides Maven's plugins.</description>
 
-  <properties>
-    <!-- It runs inside Maven, which may have an older Java. -->
-    <maven.compiler.release>11</maven.compiler.release>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.ow2.asm</groupId>

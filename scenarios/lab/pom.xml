@@ -61,24 +61,6 @@
 
   <build>
     <plugins>
-      <!-- So that the program below runs with the JDK that compiles, not with the java on the PATH. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>jdk-for-the-program</id>
-            <phase>process-test-classes</phase>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-            <configuration>
-              <version>[25,)</version>
-              <useJdk>Never</useJdk>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
@@ -93,7 +75,7 @@
             </goals>
             <configuration>
               <skip>${skip.products}</skip>
-              <executable>java</executable>
+              <executable>${java.home}/bin/java</executable>
               <arguments>
                 <argument>${optimizing.jvm.args}</argument>
                 <!-- Only Linux has huge pages. -->

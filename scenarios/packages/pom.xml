@@ -138,24 +138,6 @@
       <id>packages</id>
       <build>
         <plugins>
-          <!-- So that the program below runs with the JDK that compiles, whose runtime it packages. -->
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-toolchains-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>jdk-for-the-program</id>
-                <phase>prepare-package</phase>
-                <goals>
-                  <goal>select-jdk-toolchain</goal>
-                </goals>
-                <configuration>
-                  <version>[25,)</version>
-                  <useJdk>Never</useJdk>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
           <!-- For figures on machines without fonts. -->
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
@@ -196,7 +178,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>java</executable>
+                  <executable>${java.home}/bin/java</executable>
                   <arguments>
                     <!-- Times in a zip file are local. -->
                     <argument>-Duser.timezone=UTC</argument>
