@@ -22,6 +22,11 @@ final class CountSteps {
     /** A count that rises and falls back in more than one out of this many measurements is not exact. */
     private static final int OFTEN = 8;
 
+    private static final int FEWEST_FALLS = 3;
+
+    /** Levels are products, which can have rounding errors. */
+    private static final double ROUNDING = 1e-12;
+
     /** A change that is this many times the usual fall of such a count is a step at once. */
     private static final int JUMP = 4;
 
@@ -33,8 +38,7 @@ final class CountSteps {
     static boolean isStep(double before, double after, double tolerance) {
         double apart = Math.abs(after - before);
         return tolerance == 0
-                // Levels are products, which can have rounding errors.
-                ? apart > 1e-12 * Math.abs(before)
+                ? apart > ROUNDING * Math.abs(before)
                 : apart >= AllocatedBytes.LEAST && apart > tolerance * Math.min(before, after);
     }
 
@@ -77,7 +81,7 @@ final class CountSteps {
                 .filter(i -> fallsBack(steps.get(i - 1), steps.get(i)))
                 .mapToObj(steps::get)
                 .toList();
-        return falls.size() <= 2 || OFTEN * falls.size() <= values.length
+        return falls.size() < FEWEST_FALLS || OFTEN * falls.size() <= values.length
                 ? new Found(steps, true)
                 : inNoise(values, falls, tolerance.applyAsDouble(values.length - 1));
     }
@@ -90,20 +94,24 @@ final class CountSteps {
     }
 
     private static Found inNoise(double[] values, List<Step> falls, double tolerance) {
+        List<Step> steps = KeptSteps.of(values, tolerance, some -> {
+            List<Step> known =
+                    falls.stream().filter(fall -> fall.at() < some.length).toList();
+            return search(some, known.size() < FEWEST_FALLS ? falls : known);
+        });
+        // The check is as strict as an exact count, so it also sees what is too small for the search.
+        return new Found(steps, StepFit.explains(steps, NoisySteps.aboveZero(values), Math.max(tolerance, ROUNDING)));
+    }
+
+    private static List<Step> search(double[] values, List<Step> falls) {
         double size = JUMP * median(falls, fall -> fall.before() - fall.after());
         double share = JUMP * median(falls, fall -> -fall.change());
-        double margin = Math.min(ALWAYS_RELEVANT, share);
         List<Integer> jumps = IntStream.range(1, values.length)
                 .filter(i -> Math.abs(values[i] - values[i - 1])
                         > Math.max(size, share * Math.min(values[i], values[i - 1])))
                 .boxed()
                 .toList();
-        List<Step> steps = KeptSteps.of(
-                values,
-                tolerance,
-                some -> NoisySteps.of(
-                        some, jumps.stream().filter(at -> at < some.length).toList(), margin));
-        return new Found(steps, StepFit.explains(steps, NoisySteps.aboveZero(values), margin));
+        return NoisySteps.of(values, jumps, Math.min(ALWAYS_RELEVANT, share));
     }
 
     private static double median(List<Step> steps, ToDoubleFunction<Step> value) {

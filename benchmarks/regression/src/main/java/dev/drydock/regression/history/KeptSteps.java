@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 
 /** Keeps a further regression from lowering the number of listed ones, whatever a search makes of it. */
 final class KeptSteps {
-    /** Each of the latest rises costs one more search. A loss before those would have to outweigh them all. */
-    private static final int RISES = 4;
+    /** Each lasting rise costs one more search, the latest first. This many values allow for all rises in 600 results. */
+    private static final int MOST_SEARCHED = 200_000;
 
     private KeptSteps() {}
 
@@ -19,16 +19,16 @@ final class KeptSteps {
      * @param margin the smallest relative rise
      */
     static List<Step> of(double[] values, double margin, Function<double[], List<Step>> search) {
-        return of(values, margin, search, RISES);
+        return of(values, margin, search, MOST_SEARCHED);
     }
 
-    private static List<Step> of(double[] values, double margin, Function<double[], List<Step>> search, int rises) {
+    private static List<Step> of(double[] values, double margin, Function<double[], List<Step>> search, int left) {
         List<Step> steps = search.apply(values);
         int rise = lastRise(values, margin);
-        if (rise == 0 || rises == 0) {
+        if (rise == 0 || left <= 0) {
             return steps;
         }
-        List<Step> earlier = of(Arrays.copyOf(values, rise), margin, search, rises - 1);
+        List<Step> earlier = of(Arrays.copyOf(values, rise), margin, search, left - rise);
         return regressions(earlier) == 0 || regressions(steps) > regressions(earlier)
                 ? steps
                 : Stream.concat(earlier.stream(), steps.stream().filter(step -> step.at() >= rise))

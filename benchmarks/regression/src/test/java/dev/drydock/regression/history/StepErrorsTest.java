@@ -113,8 +113,7 @@ class StepErrorsTest {
         };
         List<Function<double[], List<Step>>> searches = List.of(
                 values -> NoisySteps.ofTimes(values, MARGIN),
-                values -> CountSteps.of(values, any -> 0, at -> at - 1, (earlier, later, since) -> false)
-                        .steps());
+                values -> ofCounts(values).steps());
         for (double[] history : histories) {
             for (int added = 1; added < 10; added++) {
                 for (double level : new double[] {104, 110, 150}) {
@@ -170,16 +169,59 @@ class StepErrorsTest {
         for (int i = 0; i < HISTORIES; i++) {
             int noise = 2 << random.nextInt(13);
             int from = random.nextInt(20, 40);
-            double rise = noise * random.nextDouble(4, 20);
+            // Every other count is exact but for its spikes.
+            boolean spikes = i % 2 == 0;
+            double rise = spikes ? random.nextInt(1, 500) : noise * random.nextDouble(2, 20);
             double[] counts = IntStream.range(0, from + random.nextInt(1, 20))
-                    .mapToDouble(at -> 10_000 + random.nextInt(noise) + (at < from ? 0 : Math.rint(rise)))
+                    .mapToDouble(at -> 10_000
+                            + (spikes ? (at < 16 && at % 2 == 1 ? noise : 0) : random.nextInt(noise))
+                            + (at < from ? 0 : Math.rint(rise)))
                     .toArray();
 
-            CountSteps.Found found = CountSteps.of(counts, any -> 0, at -> at - 1, (earlier, later, since) -> false);
+            CountSteps.Found found = ofCounts(counts);
 
             if (found.complete()) {
                 assertThat(found.steps()).as(Arrays.toString(counts)).anyMatch(step -> step.at() == from);
             }
         }
+    }
+
+    @Test
+    void noNumberOfFurtherRisesLosesARegression() {
+        List<Double> times = new ArrayList<>(Collections.nCopies(9, 100.0));
+        times.addAll(Collections.nCopies(4, 120.0));
+        times.addAll(Collections.nCopies(2, 101.0));
+        times.addAll(Collections.nCopies(12, 110.0));
+        long listed = 0;
+        for (int rises = 0; rises < 40; rises++) {
+            long now = KeptSteps.regressions(
+                    NoisySteps.ofTimes(times.stream().mapToDouble(each -> each).toArray(), MARGIN));
+            assertThat(now).as("%s", times).isGreaterThanOrEqualTo(listed);
+            listed = now;
+            times.add(1.04 * times.getLast());
+        }
+    }
+
+    @Test
+    void aNoisyRegressionKeepsThoseOfANoisyCount() {
+        SplittableRandom random = new SplittableRandom(3);
+        for (int i = 0; i < HISTORIES / 4; i++) {
+            int from = random.nextInt(20, 30);
+            int until = from + random.nextInt(2, 12);
+            double[] counts = IntStream.range(0, until + random.nextInt(1, 8))
+                    .mapToDouble(at -> (at < from ? 1_000 : at < until ? 1_300 : 1_700)
+                            + at % 2 * 60
+                            + random.nextInt(at < until ? 40 : 400))
+                    .toArray();
+
+            assertThat(KeptSteps.regressions(ofCounts(counts).steps()))
+                    .as(Arrays.toString(counts))
+                    .isGreaterThanOrEqualTo(KeptSteps.regressions(
+                            ofCounts(Arrays.copyOf(counts, until)).steps()));
+        }
+    }
+
+    private static CountSteps.Found ofCounts(double[] counts) {
+        return CountSteps.of(counts, any -> 0, at -> at - 1, (earlier, later, since) -> false);
     }
 }
