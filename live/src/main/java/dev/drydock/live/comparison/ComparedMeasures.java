@@ -28,6 +28,9 @@ final class ComparedMeasures {
     /** Minimum number of trials from which their variation can be estimated. */
     static final int ENOUGH_TRIALS = 5;
 
+    /** Fewer trials can be equal, or nearly so, by chance. */
+    private static final int FEWEST_VARYING = 3;
+
     private final VariantRecord simulated;
     private final VariantRecord measured;
     private final List<LatencyBlock> blocks;
@@ -149,7 +152,7 @@ final class ComparedMeasures {
                 .roundedTo(counted ? 1 : Resolution.of(measure, simulated, measured));
     }
 
-    /** Widens the interval of a few live trials by the variation within them, or else by that of a real store. */
+    /** Widens the interval of a few live trials by the variation within them, or else by that of a real store or of a count. */
     private ComparedSide live(Measure measure, ComparedSide side) {
         String name = measure.name();
         int dot = name.lastIndexOf('.');
@@ -160,7 +163,13 @@ final class ComparedMeasures {
                 return quantile.widen(side, BlockQuantile.percentile(name.substring(dot + 1)), confidence);
             }
         }
-        return measure.unit() == Unit.NANOSECONDS ? outage(side) : side;
+        if (measure.unit() == Unit.NANOSECONDS) {
+            return outage(side);
+        }
+        // A steady simulation says nothing about how much live trials vary.
+        return side.samples() < FEWEST_VARYING
+                ? side.counted(Resolution.of(measure, simulated, measured), confidence)
+                : side;
     }
 
     private ComparedSide outage(ComparedSide side) {

@@ -5,6 +5,7 @@ import dev.drydock.record.MeasureSummary;
 import dev.drydock.stats.Intervals;
 import dev.drydock.stats.Samples;
 import dev.drydock.stats.Summaries;
+import org.apache.commons.math3.distribution.NormalDistribution;
 import org.apache.commons.math3.stat.StatUtils;
 
 /**
@@ -52,6 +53,13 @@ record ComparedSide(double value, double low, double high, int samples) {
     ComparedSide roundedTo(double step) {
         double half = step / 2 / Math.sqrt(samples);
         return including(value - half, value + half);
+    }
+
+    /** Widens the interval by the variation of a count of independent events, each of which adds a step. */
+    ComparedSide counted(double step, double confidence) {
+        double z = new NormalDistribution(null, 0, 1).inverseCumulativeProbability((1 + confidence) / 2);
+        double reach = z * Math.sqrt(step * Math.max(0, value) / samples);
+        return including(value - reach, value + reach);
     }
 
     /**

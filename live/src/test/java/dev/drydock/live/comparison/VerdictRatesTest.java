@@ -139,6 +139,50 @@ class VerdictRatesTest {
     }
 
     @Test
+    void oneLiveTrialVariesEvenIfTheSimulationDoesNot() {
+        Random random = new Random(3);
+        double[] model = new double[10];
+        Arrays.fill(model, 0.2);
+        int wrong = 0;
+        for (int run = 0; run < 200; run++) {
+            double live =
+                    (double) random.doubles(160).filter(each -> each < 0.2).count() / 160;
+            Compared errors = new ComparedMeasures(
+                            ofRequests(160, model),
+                            ofRequests(160, live),
+                            List.of(),
+                            Tolerances.DEFAULT,
+                            0.95,
+                            false,
+                            Long.MAX_VALUE)
+                    .measures().stream()
+                            .filter(each -> each.name().equals(Measures.ERRORS))
+                            .findFirst()
+                            .orElseThrow();
+            wrong += errors.apart().low() > 0 || errors.apart().high() < 0 ? 1 : 0;
+        }
+        assertThat(wrong).isLessThanOrEqualTo(10);
+    }
+
+    private static VariantRecord ofRequests(int requests, double... errors) {
+        VariantRecord plain = variant("", Measures.ERRORS, errors);
+        List<MeasureSummary> summary = List.of(
+                plain.summary().getFirst(),
+                variant("", Measures.ARRIVALS, requests).summary().getFirst());
+        return new VariantRecord(
+                plain.settings(),
+                "0",
+                errors.length,
+                summary,
+                List.of(),
+                List.of(),
+                List.of(),
+                new TreeMap<>(),
+                List.of(),
+                Runs.SECOND);
+    }
+
+    @Test
     void oneTrialOnEachSideDecidesNothing() {
         for (Statistic statistic : Statistic.values()) {
             for (double live : new double[] {0, 0.1, 0.9}) {
