@@ -37,7 +37,7 @@ public final class StepFit {
                     logs,
                     i == 0 ? 0 : steps.get(i - 1).at(),
                     i < steps.size() ? steps.get(i).at() : logs.length);
-            if (!isFlat(level, least) || (i > 0 && !isSharp(previous, level, least))) {
+            if (!isFlat(level, least) || (i > 0 && !isSharp(previous, level, steps.get(i - 1), least))) {
                 return false;
             }
             previous = level;
@@ -77,14 +77,15 @@ public final class StepFit {
         return widest;
     }
 
-    /** Returns true if the levels differ by the margin, and no value near their border is at the other one. */
-    private static boolean isSharp(double[] before, double[] after, double least) {
+    /** Returns true if the levels differ as listed and by the margin, and no value near their border is at the other one. */
+    private static boolean isSharp(double[] before, double[] after, Step step, double least) {
         int first = Math.max(0, before.length - Steps.SHORTEST);
         int until = Math.min(after.length, Steps.SHORTEST);
         double from = around(before, first);
         double size = around(after, until - 1) - from;
         DoubleUnaryOperator share = log -> (log - from) / size;
         return Math.abs(size) >= (Math.min(before.length, after.length) < Steps.SHORTEST ? FAR : 1) * least
+                && Math.abs(FastMath.log1p(step.change()) - size) <= least
                 && share.applyAsDouble(before[before.length - 1]) <= BLUR
                 && share.applyAsDouble(after[0]) >= 1 - BLUR
                 && Arrays.stream(before, first, before.length).map(share).noneMatch(each -> Math.abs(each - 1) < 0.5)

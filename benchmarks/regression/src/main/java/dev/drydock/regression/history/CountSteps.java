@@ -10,6 +10,7 @@ import java.util.function.IntToDoubleFunction;
 import java.util.function.IntUnaryOperator;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
+import org.apache.commons.math3.stat.StatUtils;
 
 /**
  * Finds steps in exact counts: every change is one. Only allocated bytes vary slightly, and more so in whole scenarios,
@@ -83,7 +84,13 @@ final class CountSteps {
                 .toList();
         return falls.size() < FEWEST_FALLS || OFTEN * falls.size() <= values.length
                 ? new Found(steps, true)
-                : inNoise(values, falls, tolerance.applyAsDouble(values.length - 1));
+                : inNoise(
+                        values,
+                        falls,
+                        IntStream.range(0, values.length)
+                                .mapToDouble(tolerance)
+                                .min()
+                                .orElseThrow());
     }
 
     /** Returns true if a step undoes most of a rise. */
@@ -100,7 +107,8 @@ final class CountSteps {
             return search(some, known.size() < FEWEST_FALLS ? falls : known);
         });
         // The check is as strict as an exact count, so it also sees what is too small for the search.
-        return new Found(steps, StepFit.explains(steps, NoisySteps.aboveZero(values), Math.max(tolerance, ROUNDING)));
+        return new Found(
+                steps, StatUtils.min(values) > 0 && StepFit.explains(steps, values, Math.max(tolerance, ROUNDING)));
     }
 
     private static List<Step> search(double[] values, List<Step> falls) {

@@ -14,7 +14,7 @@ final class KeptSteps {
     private KeptSteps() {}
 
     /**
-     * Returns the steps that a search finds. If it found as many regressions before a lasting rise, those stay.
+     * Returns the steps that a search finds. If it found other regressions before a lasting rise, and no fewer, those stay.
      *
      * @param margin the smallest relative rise
      */
@@ -29,7 +29,7 @@ final class KeptSteps {
             return steps;
         }
         List<Step> earlier = of(Arrays.copyOf(values, rise), margin, search, left - rise);
-        return regressions(earlier) == 0 || regressions(steps) > regressions(earlier)
+        return places(steps).containsAll(places(earlier)) || regressions(steps) > regressions(earlier)
                 ? steps
                 : Stream.concat(earlier.stream(), steps.stream().filter(step -> step.at() >= rise))
                         .toList();
@@ -48,6 +48,13 @@ final class KeptSteps {
     }
 
     static long regressions(List<Step> steps) {
-        return steps.stream().filter(step -> step.after() > step.before()).count();
+        return places(steps).size();
+    }
+
+    private static List<Integer> places(List<Step> steps) {
+        return steps.stream()
+                .filter(step -> step.after() > step.before())
+                .map(Step::at)
+                .toList();
     }
 }

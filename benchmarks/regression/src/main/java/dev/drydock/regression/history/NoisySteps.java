@@ -121,7 +121,7 @@ final class NoisySteps {
     }
 
     /** Shifts values so that they have logarithms, because a count may be 0. */
-    static double[] aboveZero(double[] values) {
+    private static double[] aboveZero(double[] values) {
         double least = Samples.of(values).min();
         return least > 0
                 ? values

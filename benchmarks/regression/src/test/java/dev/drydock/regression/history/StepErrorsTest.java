@@ -178,7 +178,11 @@ class StepErrorsTest {
                             + (at < from ? 0 : Math.rint(rise)))
                     .toArray();
 
-            CountSteps.Found found = ofCounts(counts);
+            CountSteps.Found found = CountSteps.of(
+                    counts,
+                    at -> at == counts.length - 1 && at > from && !spikes ? 0.1 : 0,
+                    at -> at - 1,
+                    (earlier, later, since) -> false);
 
             if (found.complete()) {
                 assertThat(found.steps()).as(Arrays.toString(counts)).anyMatch(step -> step.at() == from);
@@ -223,5 +227,14 @@ class StepErrorsTest {
 
     private static CountSteps.Found ofCounts(double[] counts) {
         return CountSteps.of(counts, any -> 0, at -> at - 1, (earlier, later, since) -> false);
+    }
+
+    @Test
+    void aLaterDipDoesNotHideAFix() {
+        double[] times = IntStream.range(0, 60)
+                .mapToDouble(at -> at >= 10 && at < 20 ? 120 : at == 22 ? 95 : 100)
+                .toArray();
+
+        assertThat(NoisySteps.ofTimes(times, MARGIN)).map(Step::at).containsExactly(10, 20);
     }
 }
