@@ -41,7 +41,9 @@ import java.util.concurrent.locks.ReentrantLock;
  * report.
  */
 public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
-    private static final long MOST_WORK_NANOS = 3_600_000_000_000L;
+    /** A year. Longer work is cut to this, and no live run can tell the difference. */
+    private static final long MOST_WORK_NANOS = 365 * 86_400_000_000_000L;
+
     private static final long DRAWN = -1;
 
     /** By this long after its deadline, a caller has certainly noticed its timeout. */
@@ -202,7 +204,7 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
      * @param absent amount of work if the headers do not specify it
      */
     private void work(Exchange exchange, long absent) throws HttpException {
-        long given = exchange.headers().number(WorkHeaders.WORK, absent, 0, MOST_WORK_NANOS);
+        long given = Math.min(MOST_WORK_NANOS, exchange.headers().number(WorkHeaders.WORK, absent, 0, Long.MAX_VALUE));
         Job job = new Job(
                 exchange,
                 given == DRAWN ? part.work().sample(draws::nextDouble) : given,

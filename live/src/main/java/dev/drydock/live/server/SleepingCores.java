@@ -7,6 +7,9 @@ import java.util.Map;
 
 /** Cores that simulate work by letting time pass, unaffected by the machine's load. */
 final class SleepingCores implements Cores {
+    /** Leaves room to add the clock's reading. */
+    private static final long LONGEST_NANOS = Long.MAX_VALUE / 4;
+
     private final World world;
     private final Map<Job, Sleep> sleeping = new LinkedHashMap<>();
     private double rate;
@@ -41,7 +44,7 @@ final class SleepingCores implements Cores {
     /** Sets the timer for the end of a job. Cancels it while the server stands still. */
     private void plan(Job job, Timer timer) {
         if (rate > 0) {
-            timer.arm(Math.round(job.work / rate));
+            timer.arm(Math.min(LONGEST_NANOS, Math.round(job.work / rate)));
         } else {
             timer.cancel();
         }
