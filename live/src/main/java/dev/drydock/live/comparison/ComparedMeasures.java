@@ -37,6 +37,7 @@ final class ComparedMeasures {
     private final Tolerances tolerances;
     private final double confidence;
     private final boolean ofRealStore;
+    private final long warmupNanos;
     private final long endNanos;
     private final Map<String, BlockQuantile> quantiles = new HashMap<>();
 
@@ -50,7 +51,9 @@ final class ComparedMeasures {
             Tolerances tolerances,
             double confidence,
             boolean ofRealStore,
+            long warmupNanos,
             long endNanos) {
+        this.warmupNanos = warmupNanos;
         this.endNanos = endNanos;
         this.ofRealStore = ofRealStore;
         this.simulated = simulated;
@@ -141,19 +144,32 @@ final class ComparedMeasures {
         Named named = new Named(measure.name(), measure.unit(), value(theirs), value(ours));
         boolean complete =
                 IncompleteMeasures.isComplete(simulated, theirs) && IncompleteMeasures.isComplete(measured, ours);
-        return judged(named, mean(theirs, ours), live(measure, mean(ours, theirs)), tolerance, complete);
+        double step = step(theirs, ours);
+        return judged(
+                named, mean(theirs, ours, step), live(measure, mean(ours, theirs, step), step), tolerance, complete);
     }
 
-    private ComparedSide mean(MeasureSummary summary, MeasureSummary other) {
-        Measure measure = summary.measure();
-        boolean counted =
-                measure.unit() == Unit.COUNT && summary.samples().stream().allMatch(each -> each == Math.rint(each));
+    private ComparedSide mean(MeasureSummary summary, MeasureSummary other, double step) {
         return ComparedSide.mean(summary, Samples.of(other.samples()), confidence)
-                .roundedTo(counted ? 1 : Resolution.of(measure, simulated, measured));
+                .roundedTo(step);
+    }
+
+    /** Returns by how much one event or one request changes a measure. */
+    private double step(MeasureSummary theirs, MeasureSummary ours) {
+        boolean whole = ours.measure().unit() == Unit.COUNT
+                && Stream.concat(theirs.samples().stream(), ours.samples().stream())
+                        .allMatch(each -> each == Math.rint(each));
+        // A record has only one warm-up, which a variant with its own may not reach.
+        long timed = warmupNanos < endNanos ? endNanos - warmupNanos : endNanos;
+        return whole
+                ? 1
+                : Math.max(
+                        Resolution.of(ours.measure(), timed, simulated),
+                        Resolution.of(ours.measure(), timed, measured));
     }
 
     /** Widens the interval of a few live trials by the variation within them, or else by that of a real store or of a count. */
-    private ComparedSide live(Measure measure, ComparedSide side) {
+    private ComparedSide live(Measure measure, ComparedSide side, double step) {
         String name = measure.name();
         int dot = name.lastIndexOf('.');
         if (dot > 0 && side.samples() < ENOUGH_TRIALS && Measures.SERVICE_FIGURES.contains(name.substring(dot + 1))) {
@@ -167,9 +183,7 @@ final class ComparedMeasures {
             return outage(side);
         }
         // A steady simulation says nothing about how much live trials vary.
-        return side.samples() < FEWEST_VARYING
-                ? side.counted(Resolution.of(measure, simulated, measured), confidence)
-                : side;
+        return side.samples() < FEWEST_VARYING ? side.counted(step, confidence) : side;
     }
 
     private ComparedSide outage(ComparedSide side) {

@@ -58,8 +58,10 @@ record ComparedSide(double value, double low, double high, int samples) {
     /** Widens the interval by the variation of a count of independent events, each of which adds a step. */
     ComparedSide counted(double step, double confidence) {
         double z = new NormalDistribution(null, 0, 1).inverseCumulativeProbability((1 + confidence) / 2);
-        double reach = z * Math.sqrt(step * Math.max(0, value) / samples);
-        return including(value - reach, value + reach);
+        // The score interval, in which 0 varies too.
+        double shift = z * z * step / samples / 2;
+        double reach = Math.sqrt(shift * (shift + 2 * Math.max(0, value)));
+        return including(value + shift - reach, value + shift + reach);
     }
 
     /**

@@ -114,6 +114,7 @@ public final class LiveComparer {
                 tolerances,
                 CONFIDENCE,
                 store.isPresent(),
+                Math.max(input.measured().warmupNanos(), input.simulated().warmupNanos()),
                 Math.min(
                         input.measured().durationOf(measured), input.simulated().durationOf(simulated)));
         String label = VariantMatching.label(input.measured(), measured);

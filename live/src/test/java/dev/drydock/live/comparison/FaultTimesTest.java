@@ -52,7 +52,7 @@ class FaultTimesTest {
         VariantRecord simulated = variant(usual, bands(List.of(ofSecondTrial.split(" ", -1)), SECOND));
 
         assertThat(new ComparedMeasures(
-                                simulated, variant(usual), List.of(), Tolerances.DEFAULT, 0.95, false, 60 * SECOND)
+                                simulated, variant(usual), List.of(), Tolerances.DEFAULT, 0.95, false, 0, 60 * SECOND)
                         .faults())
                 .hasSize(compared);
     }

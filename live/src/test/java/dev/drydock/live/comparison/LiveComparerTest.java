@@ -246,7 +246,7 @@ class LiveComparerTest {
     void timesWithoutALeaderThatHadNotEndedAreNeverInside() {
         VariantRecord run = new Runs(1, 1).variant(new TreeMap<>(), 20);
         ComparedMeasures cut =
-                new ComparedMeasures(run, run, List.of(), Tolerances.DEFAULT, 0.95, false, 21_500_000_000L);
+                new ComparedMeasures(run, run, List.of(), Tolerances.DEFAULT, 0.95, false, 0, 21_500_000_000L);
 
         assertThat(List.of(cut.measures().getFirst(), cut.faults().getFirst()))
                 .allMatch(each ->
@@ -264,6 +264,7 @@ class LiveComparerTest {
                         Tolerances.DEFAULT,
                         0.95,
                         false,
+                        0,
                         Long.MAX_VALUE)
                 .measures()
                 .getLast();
@@ -301,7 +302,7 @@ class LiveComparerTest {
                 live.expectations(),
                 live.trials(),
                 live.latencies());
-        return new ComparedMeasures(simulated, changed, List.of(), Tolerances.DEFAULT, 0.95, false, Long.MAX_VALUE)
+        return new ComparedMeasures(simulated, changed, List.of(), Tolerances.DEFAULT, 0.95, false, 0, Long.MAX_VALUE)
                 .measures()
                 .getLast()
                 .status();

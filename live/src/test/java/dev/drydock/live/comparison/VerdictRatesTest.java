@@ -154,7 +154,8 @@ class VerdictRatesTest {
                             Tolerances.DEFAULT,
                             0.95,
                             false,
-                            Long.MAX_VALUE)
+                            run % 10 * Runs.SECOND,
+                            (run % 10 + 1) * Runs.SECOND)
                     .measures().stream()
                             .filter(each -> each.name().equals(Measures.ERRORS))
                             .findFirst()
@@ -234,6 +235,7 @@ class VerdictRatesTest {
                         Tolerances.DEFAULT,
                         0.95,
                         false,
+                        0,
                         Long.MAX_VALUE)
                 .measures()
                 .getLast();

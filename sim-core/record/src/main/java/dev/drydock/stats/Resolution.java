@@ -15,13 +15,14 @@ public final class Resolution {
 
     /** Returns the step of a measure in the coarser of two variants. */
     public static double of(Measure measure, VariantRecord one, VariantRecord other) {
-        return Math.max(of(measure, one), of(measure, other));
+        return Math.max(of(measure, one.durationNanos(), one), of(measure, other.durationNanos(), other));
     }
 
-    private static double of(Measure measure, VariantRecord variant) {
+    /** Returns the step of a measure that was taken for this long. */
+    public static double of(Measure measure, long durationNanos, VariantRecord variant) {
         return of(
                 measure,
-                variant.durationNanos(),
+                durationNanos,
                 name -> variant.summary().stream()
                         .filter(each -> each.measure().name().equals(name))
                         .mapToDouble(each -> each.mean().value())
