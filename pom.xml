@@ -782,6 +782,10 @@
                     <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                     <!-- Hashing and random numbers overflow on purpose. -->
                     <arg>-Xep:ConstantOverflow:OFF</arg>
+                    <!-- Matters of style. The last objects to List.of() beside an ArrayList. -->
+                    <arg>-Xep:IfChainToSwitch:OFF</arg>
+                    <arg>-Xep:UnnamedVariable:OFF</arg>
+                    <arg>-Xep:MixedMutabilityReturnType:OFF</arg>
                   </compilerArgs>
                 </configuration>
               </execution>

@@ -44,6 +44,7 @@ final class Cleanup implements AutoCloseable {
     }
 
     @Override
+    @SuppressWarnings("LoopConditionChecker")
     public void close() {
         boolean mine;
         boolean over;

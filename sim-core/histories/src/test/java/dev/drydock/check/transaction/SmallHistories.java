@@ -60,6 +60,7 @@ final class SmallHistories {
         return all;
     }
 
+    @SuppressWarnings("DistinctVarargsChecker")
     private List<Txn> draw(int most) {
         int count = 2 + Math.max(random.nextInt(most - 1), random.nextInt(most - 1));
         int spread = 1 + random.nextInt(12);
