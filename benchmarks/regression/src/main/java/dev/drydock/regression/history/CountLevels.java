@@ -13,6 +13,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -113,13 +115,18 @@ final class CountLevels implements Levels {
                 at -> scale.get(at).tolerance,
                 at -> scale.get(at).baseline,
                 (earlier, later, since) -> isAlike(scale.get(earlier), scale.get(later), since));
+        Set<Integer> listed = found.steps().stream().map(Steps.Step::at).collect(Collectors.toSet());
         return new Curve(
                 benchmark,
                 quantity,
                 scale.getFirst().reference,
                 scale.stream().map(Level::point).toList(),
                 found.steps(),
-                hasGap || !found.complete() || IntStream.range(1, scale.size()).anyMatch(at -> isUnsettled(scale, at)));
+                hasGap
+                        || !found.complete()
+                        || IntStream.range(1, scale.size())
+                                .anyMatch(at -> isUnsettled(scale, at)
+                                        || (!listed.contains(at) && wasMeasuredApart(scale, at))));
     }
 
     /** A comparison with a build of the current level knows more than the few numbers that were saved. */
@@ -127,14 +134,28 @@ final class CountLevels implements Levels {
         return !(later.hasChanged() && later.baseline >= since) && earlier.isLike(later);
     }
 
+    /** Returns true if a count differs from the previous one as measured, however small scaling has made that. */
+    private static boolean wasMeasuredApart(List<Level> scale, int at) {
+        Level previous = scale.get(at - 1);
+        Level next = scale.get(at);
+        return next.hasChanged()
+                && (next.baseline == at - 1
+                        || (previous.jdk == next.jdk
+                                && !previous.isLike(next)
+                                && CountSteps.isStep(
+                                        previous.measured(),
+                                        next.measured(),
+                                        Math.max(previous.tolerance, next.tolerance))));
+    }
+
     private static boolean isUnsettled(List<Level> scale, int at) {
         Level previous = scale.get(at - 1);
         Level next = scale.get(at);
-        boolean mayRise = next.count.chance() && next.measured() > next.count.before();
+        boolean mayDiffer = next.count.chance();
         boolean mayBeLuck = next.few
                 && CountSteps.isStep(previous.point.value(), next.point.value(), next.tolerance)
                 && !(agree(scale, at - ComparedForks.FEWEST) && agree(scale, at));
-        return (mayRise && next.baseline == at - 1) || ((mayRise || mayBeLuck) && !previous.isLike(next));
+        return (mayDiffer && next.baseline == at - 1) || ((mayDiffer || mayBeLuck) && !previous.isLike(next));
     }
 
     /** Returns true if enough results from this index on have the same count to make up for their few forks. */
@@ -149,13 +170,14 @@ final class CountLevels implements Levels {
 
     /**
      * Returns the largest share that is noise, for files that do not mark their means. Noise shows both within results and
-     * between them, unlike a real change. Only falls count within results, and rises at the end not at all, so that regressions are no evidence of noise.
+     * between them, unlike a real change. Only falls count within results, and nothing after the last fall, so that
+     * regressions do not change it.
      */
     private double noiseOfChain() {
         int until = counts.size();
         while (until > 0
                 && counts.get(until - 1).count.after()
-                        > counts.get(until - 1).count.before()) {
+                        >= counts.get(until - 1).count.before()) {
             until--;
         }
         int[] links = IntStream.range(0, until).filter(this::isLink).toArray();

@@ -711,4 +711,36 @@ class GeneratedHistoryTest {
         assertThat(NoisySteps.ofTimes(times, MARGIN))
                 .anyMatch(step -> from <= step.at() && step.at() <= until && step.change() > 0);
     }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void noScaleHidesAnExactRise(int seed) throws IOException {
+        random = new Random(seed);
+        int first = 1 << random.nextInt(16);
+        int later = seed % 3 == 0 ? 0 : 1 << random.nextInt(11);
+        for (int build = 1; build <= 12; build++) {
+            boolean chain = seed % 2 == 0;
+            int level = build < 5 ? first : later;
+            addBytes(
+                    chain ? build - 1 : 0,
+                    build,
+                    level + (chain && build > 9 ? 8 : 0),
+                    level + (build >= 9 ? 8 : 0),
+                    build < 5 ? 21 : 25);
+        }
+
+        assertThat(curves())
+                .anyMatch(curve -> curve.unsettled() || !curve.steps().isEmpty());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {100, 400})
+    void anUnconfirmedChangeOfBytesIsMarked(int bytes) throws IOException {
+        for (int build = 1; build <= 12; build++) {
+            addBytes(build - 1, build, build <= 7 ? 200 : bytes, build < 7 ? 200 : bytes, 25);
+        }
+        lines.set(6, lines.get(6).replace("},", ",\"chance\":true},"));
+
+        assertThat(curve().unsettled()).isTrue();
+    }
 }
