@@ -7,7 +7,6 @@ import dev.drydock.live.http.WorkHeaders;
 
 /** The work of each attempt of a request, in nanoseconds on a core of speed 1, if the request specifies it. */
 final class AttemptWork {
-    private static final long MOST = 3_600_000_000_000L;
     private static final AttemptWork UNSAID = new AttemptWork(new long[0]);
 
     private final long[] attempts;
@@ -19,7 +18,7 @@ final class AttemptWork {
     /**
      * Reads the header of a request.
      *
-     * @throws HttpException when it is not a list of whole numbers within bounds
+     * @throws HttpException when it is not a list of whole numbers of at least 0
      */
     static AttemptWork of(Headers headers) throws HttpException {
         String text = headers.value(WorkHeaders.WORK);
@@ -32,7 +31,7 @@ final class AttemptWork {
             boolean within = true;
             for (int i = 0; i < parts.length; i++) {
                 attempts[i] = Long.parseLong(parts[i].strip());
-                within &= attempts[i] >= 0 && attempts[i] <= MOST;
+                within &= attempts[i] >= 0;
             }
             if (within) {
                 return new AttemptWork(attempts);
@@ -42,8 +41,8 @@ final class AttemptWork {
         }
         throw new HttpException(
                 400,
-                WorkHeaders.WORK + " must be a whole number from 0 to " + MOST
-                        + ", or one for each attempt with commas between");
+                WorkHeaders.WORK
+                        + " must be a whole number of at least 0, or one for each attempt with commas between");
     }
 
     /** Returns the work of an attempt, numbered from 0; 0 if the request does not specify it. */

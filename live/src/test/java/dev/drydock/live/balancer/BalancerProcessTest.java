@@ -514,4 +514,17 @@ class BalancerProcessTest {
             loop.close();
         }
     }
+
+    @Test
+    void workOfAnyLengthReachesAServer() throws Exception {
+        ServerPart part = TestServers.server(0);
+        TestProcess server = harbour.start(part);
+        TestProcess balancer = harbour.start(TestServers.balancer("round-robin", List.of(part)));
+
+        CompletableFuture<HttpResponse<String>> answer = harbour.work(balancer.at(), Long.MAX_VALUE);
+
+        harbour.awaitCounter(server, "requests", 1);
+        assertThat(answer).isNotDone();
+        answer.cancel(true);
+    }
 }
