@@ -42,6 +42,7 @@ final class Patterns {
         return results.stream();
     }
 
+    @SuppressWarnings("JdkObsolete") // TeaVM's matcher takes only a StringBuffer.
     static String replaceAll(Matcher matcher, Function<MatchResult, String> replacement) {
         StringBuffer text = new StringBuffer();
         matcher.reset();
