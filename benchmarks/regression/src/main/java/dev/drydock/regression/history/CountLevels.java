@@ -43,6 +43,7 @@ final class CountLevels implements Levels {
      * @param index its place on the scale
      * @param baseline the index of the level that it was compared with
      * @param few whether it rests on few pairs
+     * @param lifted what was added to its point afterwards
      */
     private record Level(
             String reference,
@@ -52,14 +53,22 @@ final class CountLevels implements Levels {
             int jdk,
             int index,
             int baseline,
-            boolean few) {
+            boolean few,
+            double lifted) {
         double measured() {
             return count.after();
         }
 
         Level plus(double more) {
             Point moved = new Point(point.build(), point.at(), point.value() + more);
-            return new Level(reference, moved, count, tolerance, jdk, index, baseline, few);
+            return new Level(reference, moved, count, tolerance, jdk, index, baseline, few, lifted + more);
+        }
+
+        /** Returns the tolerance as a share of its point, so that lifting it hides no change. */
+        double pointTolerance() {
+            return lifted <= 0
+                    ? tolerance
+                    : tolerance * Math.max(1, point.value() - lifted) / Math.max(1, point.value());
         }
 
         /** Returns true if its own comparison has found a change. */
@@ -112,7 +121,7 @@ final class CountLevels implements Levels {
     private Curve curve(String quantity, List<Level> scale) {
         CountSteps.Found found = CountSteps.of(
                 scale.stream().mapToDouble(each -> each.point.value()).toArray(),
-                at -> scale.get(at).tolerance,
+                at -> scale.get(at).pointTolerance(),
                 at -> scale.get(at).baseline,
                 (earlier, later, since) -> isAlike(scale.get(earlier), scale.get(later), since));
         Set<Integer> listed = found.steps().stream().map(Steps.Step::at).collect(Collectors.toSet());
@@ -228,7 +237,7 @@ final class CountLevels implements Levels {
                     .map(fork -> fork - count.after() + count.before())
                     .toList();
             Count own = new Count(count.before(), count.before(), count.mean(), 0, false, forks, count.withJmh());
-            add(new Level(result.oldBuild, first, own, tolerance, result.jdk, 0, 0, result.few));
+            add(new Level(result.oldBuild, first, own, tolerance, result.jdk, 0, 0, result.few, 0));
         }
         Level old = levels.get(result.oldBuild);
         // One more byte in the older build may be stray, unless the newer build has it too.
@@ -258,7 +267,7 @@ final class CountLevels implements Levels {
             value = Math.clamp(scale.getLast().point.value(), Math.min(drawn, value), Math.max(drawn, value));
         }
         Point point = new Point(result.newBuild, result.at, Math.max(Math.min(0, count.after()), value));
-        add(new Level(old.reference, point, count, tolerance, result.jdk, scale.size(), old.index, result.few));
+        add(new Level(old.reference, point, count, tolerance, result.jdk, scale.size(), old.index, result.few, 0));
     }
 
     /** Returns true for a step of more than the bytes that a measurement itself may allocate. */

@@ -743,4 +743,14 @@ class GeneratedHistoryTest {
 
         assertThat(curve().unsettled()).isTrue();
     }
+
+    @Test
+    void aFallOnAnotherJdkKeepsTheEarlierSteps() throws IOException {
+        for (int build = 1; build <= 10; build++) {
+            addBytes(build - 1, build, build == 2 ? 16 : 0, build == 1 ? 16 : 0, 21);
+        }
+        addBytes(10, 11, 10_000, 5_000, 25);
+
+        assertThat(curve().steps()).map(Step::at).containsExactly(1, 2, 11);
+    }
 }
