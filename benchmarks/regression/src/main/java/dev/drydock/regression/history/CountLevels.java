@@ -7,6 +7,7 @@ import dev.drydock.regression.ComparedForks;
 import dev.drydock.regression.history.Curve.Point;
 import dev.drydock.stats.Samples;
 import dev.drydock.stats.Steps;
+import dev.drydock.stats.Steps.Step;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Converts the counts of a benchmark to a common scale, on which a change of environment is no step. An older build that
@@ -33,6 +35,7 @@ final class CountLevels implements Levels {
     private final List<Counted> counts = new ArrayList<>();
     private final Map<String, Level> levels = new HashMap<>();
     private final Map<String, List<Level>> scales = new LinkedHashMap<>();
+    private final Map<String, Lifted> lifted = new HashMap<>();
     private boolean hasGap;
 
     /**
@@ -43,7 +46,7 @@ final class CountLevels implements Levels {
      * @param index its place on the scale
      * @param baseline the index of the level that it was compared with
      * @param few whether it rests on few pairs
-     * @param lifted what was added to its point afterwards
+     * @param unit the measured count that one unit of the scale stands for here
      */
     private record Level(
             String reference,
@@ -54,21 +57,14 @@ final class CountLevels implements Levels {
             int index,
             int baseline,
             boolean few,
-            double lifted) {
+            double unit) {
         double measured() {
             return count.after();
         }
 
         Level plus(double more) {
             Point moved = new Point(point.build(), point.at(), point.value() + more);
-            return new Level(reference, moved, count, tolerance, jdk, index, baseline, few, lifted + more);
-        }
-
-        /** Returns the tolerance as a share of its point, so that lifting it hides no change. */
-        double pointTolerance() {
-            return lifted <= 0
-                    ? tolerance
-                    : tolerance * Math.max(1, point.value() - lifted) / Math.max(1, point.value());
+            return new Level(reference, moved, count, tolerance, jdk, index, baseline, few, unit);
         }
 
         /** Returns true if its own comparison has found a change. */
@@ -89,6 +85,9 @@ final class CountLevels implements Levels {
             return count.chance() || !count.forks().isEmpty();
         }
     }
+
+    /** The first points of a scale keep the steps that they had before they were lifted, which can shrink them below any tolerance. */
+    private record Lifted(int points, List<Step> steps) {}
 
     private record Counted(String oldBuild, String newBuild, String at, int jdk, Count count, boolean few) {}
 
@@ -119,12 +118,8 @@ final class CountLevels implements Levels {
     }
 
     private Curve curve(String quantity, List<Level> scale) {
-        CountSteps.Found found = CountSteps.of(
-                scale.stream().mapToDouble(each -> each.point.value()).toArray(),
-                at -> scale.get(at).pointTolerance(),
-                at -> scale.get(at).baseline,
-                (earlier, later, since) -> isAlike(scale.get(earlier), scale.get(later), since));
-        Set<Integer> listed = found.steps().stream().map(Steps.Step::at).collect(Collectors.toSet());
+        CountSteps.Found found = search(scale);
+        Set<Integer> listed = found.steps().stream().map(Step::at).collect(Collectors.toSet());
         return new Curve(
                 benchmark,
                 quantity,
@@ -138,6 +133,17 @@ final class CountLevels implements Levels {
                                         || (!listed.contains(at) && wasMeasuredApart(scale, at))));
     }
 
+    private CountSteps.Found search(List<Level> scale) {
+        CountSteps.Found found = CountSteps.of(
+                scale.stream().mapToDouble(each -> each.point.value()).toArray(),
+                at -> scale.get(at).tolerance,
+                at -> scale.get(at).baseline,
+                (earlier, later, since) -> isAlike(scale.get(earlier), scale.get(later), since));
+        Lifted earlier = lifted.getOrDefault(scale.getFirst().reference, new Lifted(0, List.of()));
+        Stream<Step> later = found.steps().stream().filter(step -> step.at() >= earlier.points);
+        return new CountSteps.Found(Stream.concat(earlier.steps.stream(), later).toList(), found.complete());
+    }
+
     /** A comparison with a build of the current level knows more than the few numbers that were saved. */
     private static boolean isAlike(Level earlier, Level later, int since) {
         return !(later.hasChanged() && later.baseline >= since) && earlier.isLike(later);
@@ -147,14 +153,10 @@ final class CountLevels implements Levels {
     private static boolean wasMeasuredApart(List<Level> scale, int at) {
         Level previous = scale.get(at - 1);
         Level next = scale.get(at);
-        return next.hasChanged()
-                && (next.baseline == at - 1
-                        || (previous.jdk == next.jdk
-                                && !previous.isLike(next)
-                                && CountSteps.isStep(
-                                        previous.measured(),
-                                        next.measured(),
-                                        Math.max(previous.tolerance, next.tolerance))));
+        double from = next.measured() - next.unit * (next.point.value() - previous.point.value());
+        return !isAlike(previous, next, at - 1)
+                && next.point.value() != previous.point.value()
+                && CountSteps.isStep(from, next.measured(), Math.max(previous.tolerance, next.tolerance));
     }
 
     private static boolean isUnsettled(List<Level> scale, int at) {
@@ -237,7 +239,7 @@ final class CountLevels implements Levels {
                     .map(fork -> fork - count.after() + count.before())
                     .toList();
             Count own = new Count(count.before(), count.before(), count.mean(), 0, false, forks, count.withJmh());
-            add(new Level(result.oldBuild, first, own, tolerance, result.jdk, 0, 0, result.few, 0));
+            add(new Level(result.oldBuild, first, own, tolerance, result.jdk, 0, 0, result.few, 1));
         }
         Level old = levels.get(result.oldBuild);
         // One more byte in the older build may be stray, unless the newer build has it too.
@@ -253,8 +255,10 @@ final class CountLevels implements Levels {
         List<Level> scale = scales.get(old.reference);
         // If the environment changed the older build's count, only the ratio is comparable, or near 0 the difference.
         double value = count.after() + (drawn - before);
+        double unit = 1;
         if (exceedsStray(0, Math.min(Math.min(drawn, before), Math.abs(drawn - before)), tolerance)) {
             value = drawn * count.after() / before;
+            unit = before / drawn;
         }
         if (value < 0 && count.after() >= 0 && CountSteps.isStep(0, value, tolerance)) {
             // The scale has no room for this fall, so it moves to today's environment.
@@ -267,7 +271,7 @@ final class CountLevels implements Levels {
             value = Math.clamp(scale.getLast().point.value(), Math.min(drawn, value), Math.max(drawn, value));
         }
         Point point = new Point(result.newBuild, result.at, Math.max(Math.min(0, count.after()), value));
-        add(new Level(old.reference, point, count, tolerance, result.jdk, scale.size(), old.index, result.few, 0));
+        add(new Level(old.reference, point, count, tolerance, result.jdk, scale.size(), old.index, result.few, unit));
     }
 
     /** Returns true for a step of more than the bytes that a measurement itself may allocate. */
@@ -277,6 +281,10 @@ final class CountLevels implements Levels {
     }
 
     private void lift(String reference, double by) {
+        List<Step> steps = search(scales.get(reference)).steps().stream()
+                .map(step -> new Step(step.at(), step.before() + by, step.after() + by))
+                .toList();
+        lifted.put(reference, new Lifted(scales.get(reference).size(), steps));
         scales.get(reference).replaceAll(level -> level.plus(by));
         levels.replaceAll((build, level) -> level.reference.equals(reference) ? level.plus(by) : level);
     }

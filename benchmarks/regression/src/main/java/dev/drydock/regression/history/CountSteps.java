@@ -101,7 +101,7 @@ final class CountSteps {
     }
 
     private static Found inNoise(double[] values, List<Step> falls, double tolerance) {
-        List<Step> steps = KeptSteps.of(values, tolerance, some -> {
+        List<Step> steps = KeptSteps.of(values, at -> values[at - 1] * (1 + tolerance), some -> {
             List<Step> known =
                     falls.stream().filter(fall -> fall.at() < some.length).toList();
             return search(some, known.size() < FEWEST_FALLS ? falls : known);

@@ -22,9 +22,16 @@ final class NoisySteps {
 
     private NoisySteps() {}
 
-    /** Finds steps in times. */
-    static List<Step> ofTimes(double[] values, double margin) {
-        return KeptSteps.of(values, margin, some -> withoutExcursions(some, margin));
+    /**
+     * Finds steps in times.
+     *
+     * @param firm each value without its noise, from which the next result of a chain starts
+     */
+    static List<Step> ofTimes(double[] values, double[] firm, double margin) {
+        return KeptSteps.of(
+                values,
+                at -> Math.min(values[at - 1], firm[at - 1]) * (1 + margin),
+                some -> withoutExcursions(some, margin));
     }
 
     /** Leaves out {@link Excursions}, unless that loses a slowdown. */

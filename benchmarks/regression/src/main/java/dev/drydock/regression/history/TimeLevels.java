@@ -230,7 +230,8 @@ final class TimeLevels implements Levels {
 
     /** @param untimed whether the change of some result is unknown */
     private Curve curve(String quantity, List<Level> scale, double margin, boolean untimed) {
-        List<Step> steps = blamed(NoisySteps.ofTimes(searched(scale), margin), scale);
+        double[] firm = scale.stream().mapToDouble(Level::firm).toArray();
+        List<Step> steps = blamed(NoisySteps.ofTimes(searched(scale), firm, margin), scale);
         boolean unclear = scale.stream().anyMatch(each -> Math.abs(each.point.value() / each.searched - 1) > margin);
         // Doubtful results make no step, but they can contradict one.
         double[] values = scale.stream().mapToDouble(Level::searched).toArray();

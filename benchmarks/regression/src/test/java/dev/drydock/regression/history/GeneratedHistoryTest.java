@@ -256,7 +256,7 @@ class GeneratedHistoryTest {
                 times[i] = (i >= 20 ? slower : level) + random.nextDouble(-0.003, 0.003);
             }
 
-            assertThat(NoisySteps.ofTimes(times, MARGIN)).as("run %d", run).anyMatch(step -> step.at() == 20);
+            assertThat(PlainTimes.steps(times, MARGIN)).as("run %d", run).anyMatch(step -> step.at() == 20);
         }
     }
 
@@ -667,7 +667,7 @@ class GeneratedHistoryTest {
                 .mapToDouble(level -> level * random.nextDouble(0.995, 1.005))
                 .toArray();
 
-        assertThat(NoisySteps.ofTimes(times, MARGIN))
+        assertThat(PlainTimes.steps(times, MARGIN))
                 .as("%s", levels)
                 .filteredOn(each -> each.change() > 0)
                 .map(Step::at)
@@ -691,7 +691,7 @@ class GeneratedHistoryTest {
                     .mapToDouble(level -> level * (1 + 0.002 * random.nextGaussian()))
                     .toArray();
 
-            assertThat(NoisySteps.ofTimes(times, MARGIN))
+            assertThat(PlainTimes.steps(times, MARGIN))
                     .as("%s", levels)
                     .allMatch(step -> (levels.get(step.at()) - levels.get(step.at() - 1)) * step.change() > 0);
         }
@@ -708,7 +708,7 @@ class GeneratedHistoryTest {
                 .toArray();
 
         // The lasting change may have begun anywhere beneath the peak.
-        assertThat(NoisySteps.ofTimes(times, MARGIN))
+        assertThat(PlainTimes.steps(times, MARGIN))
                 .anyMatch(step -> from <= step.at() && step.at() <= until && step.change() > 0);
     }
 
@@ -718,14 +718,15 @@ class GeneratedHistoryTest {
         random = new Random(seed);
         int first = 1 << random.nextInt(16);
         int later = seed % 3 == 0 ? 0 : 1 << random.nextInt(11);
+        int from = random.nextInt(5, 8);
         for (int build = 1; build <= 12; build++) {
             boolean chain = seed % 2 == 0;
             int level = build < 5 ? first : later;
             addBytes(
                     chain ? build - 1 : 0,
                     build,
-                    level + (chain && build > 9 ? 8 : 0),
-                    level + (build >= 9 ? 8 : 0),
+                    level + (chain && build > from ? 8 : 0),
+                    level + (build >= from ? 8 : 0),
                     build < 5 ? 21 : 25);
         }
 
@@ -744,13 +745,29 @@ class GeneratedHistoryTest {
         assertThat(curve().unsettled()).isTrue();
     }
 
-    @Test
-    void aFallOnAnotherJdkKeepsTheEarlierSteps() throws IOException {
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aFallOnAnotherJdkKeepsTheEarlierSteps(int seed) throws IOException {
+        random = new Random(seed);
+        double bytes = 10_000;
         for (int build = 1; build <= 10; build++) {
-            addBytes(build - 1, build, build == 2 ? 16 : 0, build == 1 ? 16 : 0, 21);
+            double next = build == 10 ? 0 : bytes + random.nextInt(-1, 80);
+            addBytes(build - 1, build, bytes, next, 21);
+            bytes = next;
         }
-        addBytes(10, 11, 10_000, 5_000, 25);
+        List<Integer> earlier = curve().steps().stream().map(Step::at).toList();
+        addBytes(10, 11, 100 << random.nextInt(10), 50, 25);
 
-        assertThat(curve().steps()).map(Step::at).containsExactly(1, 2, 11);
+        assertThat(curve().steps()).map(Step::at).containsAll(earlier).endsWith(11);
+    }
+
+    @Test
+    void aSmallSlowdownAfterNoiseInAChainKeepsARegression() throws IOException {
+        double[] percent = {-.2, -.2, -.2, -.8, -.4, 0, -1, .5, 9.9, -.3, .4, .7, -10.5, 10.8, -10.6, .6, .7, 3.5};
+        for (double each : percent) {
+            lines.add(line(lines.size(), lines.size() + 1, verdict(each / 100), each / 100, 0.01, 6));
+        }
+
+        assertThat(KeptSteps.regressions(curve().steps())).isPositive();
     }
 }

@@ -580,7 +580,7 @@ class ResultHistoryTest {
                             i -> (i < 5 ? 1 : i == 5 ? slow : i < 10 ? 1.06 : fixed) * random.nextDouble(0.99, 1.01))
                     .toArray();
             for (int length = 10; length <= times.length; length++) {
-                assertThat(NoisySteps.ofTimes(Arrays.copyOf(times, length), MARGIN))
+                assertThat(PlainTimes.steps(Arrays.copyOf(times, length), MARGIN))
                         .as(Arrays.toString(times))
                         .allMatch(step -> step.at() != 5 || step.change() > MARGIN);
             }
@@ -588,7 +588,7 @@ class ResultHistoryTest {
     }
 
     private static long slowdowns(double[] times) {
-        return NoisySteps.ofTimes(times, MARGIN).stream()
+        return PlainTimes.steps(times, MARGIN).stream()
                 .filter(step -> step.change() > 0)
                 .count();
     }
@@ -646,7 +646,7 @@ class ResultHistoryTest {
                             () -> 1 + 0.05 * (twoLevels ? random.nextInt(2) : random.nextGaussian()))
                     .limit(60)
                     .toArray();
-            alarms += NoisySteps.ofTimes(times, MARGIN).isEmpty() ? 0 : 1;
+            alarms += PlainTimes.steps(times, MARGIN).isEmpty() ? 0 : 1;
         }
         assertThat(alarms).isLessThanOrEqualTo(20);
     }

@@ -97,9 +97,9 @@ class StepErrorsTest {
     private static void assertKeptByASlowdown(double[] times, SplittableRandom random) {
         double[] more = Arrays.copyOf(times, times.length + random.nextInt(1, 2 * Steps.SHORTEST));
         Arrays.fill(more, times.length, more.length, times[times.length - 1] * random.nextDouble(1.04, 1.5));
-        assertThat(KeptSteps.regressions(NoisySteps.ofTimes(more, MARGIN)))
+        assertThat(KeptSteps.regressions(PlainTimes.steps(more, MARGIN)))
                 .as(() -> Arrays.toString(more))
-                .isGreaterThanOrEqualTo(KeptSteps.regressions(NoisySteps.ofTimes(times, MARGIN)));
+                .isGreaterThanOrEqualTo(KeptSteps.regressions(PlainTimes.steps(times, MARGIN)));
     }
 
     @Test
@@ -112,7 +112,7 @@ class StepErrorsTest {
             {100, 100, 124, 124, 116, 116, 200, 160, 160, 160, 160, 116, 160, 116, 116, 100, 100, 100}
         };
         List<Function<double[], List<Step>>> searches = List.of(
-                values -> NoisySteps.ofTimes(values, MARGIN),
+                values -> PlainTimes.steps(values, MARGIN),
                 values -> ofCounts(values).steps());
         for (double[] history : histories) {
             for (int added = 1; added < 10; added++) {
@@ -135,7 +135,7 @@ class StepErrorsTest {
             Arrays.fill(times, factor);
             Arrays.fill(times, 0, at, 1);
 
-            List<Step> steps = NoisySteps.ofTimes(times, margin);
+            List<Step> steps = PlainTimes.steps(times, margin);
 
             assertThat(StepFit.explains(steps, times, margin))
                     .as("at %d: %s", at, steps)
@@ -199,7 +199,7 @@ class StepErrorsTest {
         long listed = 0;
         for (int rises = 0; rises < 40; rises++) {
             long now = KeptSteps.regressions(
-                    NoisySteps.ofTimes(times.stream().mapToDouble(each -> each).toArray(), MARGIN));
+                    PlainTimes.steps(times.stream().mapToDouble(each -> each).toArray(), MARGIN));
             assertThat(now).as("%s", times).isGreaterThanOrEqualTo(listed);
             listed = now;
             times.add(1.04 * times.getLast());
@@ -235,6 +235,6 @@ class StepErrorsTest {
                 .mapToDouble(at -> at >= 10 && at < 20 ? 120 : at == 22 ? 95 : 100)
                 .toArray();
 
-        assertThat(NoisySteps.ofTimes(times, MARGIN)).map(Step::at).containsExactly(10, 20);
+        assertThat(PlainTimes.steps(times, MARGIN)).map(Step::at).containsExactly(10, 20);
     }
 }
