@@ -569,7 +569,8 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.5.0</version>
+          <!-- 3.5 walks the whole checkout for a resource in its root, and fails if another build deletes a folder meanwhile. -->
+          <version>3.3.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
