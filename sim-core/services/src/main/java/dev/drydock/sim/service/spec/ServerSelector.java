@@ -35,17 +35,6 @@ public record ServerSelector(List<String> texts) {
         return selection(servers).select(texts, random);
     }
 
-    /** Returns the numbers of all servers that it can select. */
-    public List<Integer> candidates(List<ServerSpec> servers) {
-        List<Integer> all = new ArrayList<>();
-        new NamedSelection("servers", servers.size(), name -> {
-                    all.addAll(pool(name, servers));
-                    return pool(name, servers);
-                })
-                .require(texts);
-        return all;
-    }
-
     private static NamedSelection selection(List<ServerSpec> servers) {
         return new NamedSelection("servers", servers.size(), name -> pool(name, servers));
     }
