@@ -64,7 +64,7 @@ POM
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
       </plugin>
     </plugins>
   </build>
@@ -99,6 +99,8 @@ cd chain-replication
 mv "$package" "$work/moved"
 ends 1 usual_maven validate
 prints 'Could not find artifact dev.drydock:drydock-bom.* in drydock .file:'
+# Maven makes the folder that it misses.
+rm -rf "$package"
 mv "$work/moved" "$package"
 ends 0 usual_maven package
 prints 'Tests run: [1-9][0-9]+, Failures: 0, Errors: 0, Skipped: 0$'
