@@ -46,7 +46,7 @@ final class CountLevels implements Levels {
      * @param index its place on the scale
      * @param baseline the index of the level that it was compared with
      * @param few whether it rests on few pairs
-     * @param unit the measured count that one unit of the scale stands for here
+     * @param unit the factor that converts a difference between points to a measured one
      */
     private record Level(
             String reference,
