@@ -6,6 +6,7 @@ import dev.drydock.record.files.FileTree;
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.Build;
 import dev.drydock.regression.BuildFiles;
+import dev.drydock.regression.BuildNames;
 import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.build.BuildCache.Kept;
 import dev.drydock.regression.build.ProjectBuilds.Built;

@@ -5,6 +5,7 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.record.files.FileTree;
+import dev.drydock.regression.BuildNames;
 import dev.drydock.regression.build.BuildCache.Kept;
 import dev.drydock.regression.build.Locks.Held;
 import dev.drydock.regression.turns.BenchmarkJava;

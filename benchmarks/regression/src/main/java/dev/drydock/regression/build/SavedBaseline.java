@@ -3,6 +3,7 @@ package dev.drydock.regression.build;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
 import dev.drydock.regression.Benchmark;
+import dev.drydock.regression.BuildNames;
 import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.build.BuildCache.Kept;
 import dev.drydock.regression.build.ProjectBuilds.Built;

@@ -2,6 +2,7 @@ package dev.drydock.regression.build;
 
 import dev.drydock.protocol.InputException;
 import dev.drydock.regression.Build;
+import dev.drydock.regression.BuildNames;
 import dev.drydock.regression.build.BuildCache.Kept;
 import dev.drydock.regression.build.ProjectBuilds.Built;
 import java.io.IOException;

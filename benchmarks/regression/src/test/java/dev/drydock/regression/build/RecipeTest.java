@@ -2,6 +2,7 @@ package dev.drydock.regression.build;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drydock.regression.BuildNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package dev.drydock.regression.build;
+package dev.drydock.regression;
 
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -8,27 +8,28 @@ import java.util.regex.Pattern;
  * Names of builds in tables and results files. A commit has its short name. All others include the start of their
  * SHA-256, by which they can be found again: {@code new.jar@1f3c9a2e}, {@code 728fead@1f3c9a2e+changes}.
  */
-record BuildNames(String start, String checksum, boolean changed) {
+public record BuildNames(String start, String checksum, boolean changed) {
     private static final int DIGITS = 8;
     private static final String CHANGES = "+changes";
     private static final Pattern NAME = Pattern.compile("(.*?)(?:@([0-9a-f]{8}))?(\\+changes)?", Pattern.DOTALL);
 
-    static String ofFile(String shown, String checksum) {
+    /** Name of a jar or folder. */
+    public static String ofFile(String shown, String checksum) {
         return checksum.isEmpty() ? shown : shown + "@" + checksum.substring(0, DIGITS);
     }
 
     /** Name of a checkout with uncommitted changes. */
-    static String changed(String commit, String checksum) {
+    public static String changed(String commit, String checksum) {
         return ofFile(commit, checksum) + CHANGES;
     }
 
     /** Returns true if the name starts with a commit. A file may have been built from any. */
-    boolean namesCommit() {
+    public boolean namesCommit() {
         return checksum.isEmpty() || changed;
     }
 
     /** Parses a name. */
-    static BuildNames of(String name) {
+    public static BuildNames of(String name) {
         Matcher matcher = NAME.matcher(name);
         if (!matcher.matches()) {
             throw new IllegalStateException("every text has a start");
