@@ -97,7 +97,7 @@ class TrendPageBrowserTest {
                 new Trends.Curve("Allocated bytes", false, List.of(new Trends.Point("c0", "", 216)), List.of());
         List<Trends.Benchmark> all = new ArrayList<>();
         for (int i = 0; i < benchmarks; i++) {
-            all.add(new Trends.Benchmark(benchmarks == 1 ? name : name + " " + i, List.of(time, bytes)));
+            all.add(new Trends.Benchmark(benchmarks == 1 ? name : name + " " + i, List.of(time, bytes), List.of()));
         }
         return new Trends("results.jsonl", points * benchmarks, all, "1");
     }

@@ -99,8 +99,20 @@ public final class TrendPage {
     }
 
     private static DomContent benchmark(Benchmark benchmark, AtomicInteger charts) {
-        return article(h2(benchmark.name()), each(benchmark.curves(), curve -> curve(benchmark, curve, charts)))
+        return article(
+                        h2(benchmark.name()),
+                        doubts(benchmark),
+                        each(benchmark.curves(), curve -> curve(benchmark, curve, charts)))
                 .withClass("trend");
+    }
+
+    private static DomContent doubts(Benchmark benchmark) {
+        return benchmark.doubts().isEmpty()
+                ? text("")
+                : div(
+                                p("Too few results to show every step"),
+                                ul(each(benchmark.doubts(), (String doubt) -> li(doubt))))
+                        .withClass("doubts");
     }
 
     /** Returns false for a count that never changed, which needs no chart. */
@@ -111,7 +123,8 @@ public final class TrendPage {
     private static DomContent curve(Benchmark benchmark, Curve curve, AtomicInteger charts) {
         if (!isDrawn(curve)) {
             String count = Quantities.count(curve.points().getLast().value());
-            return p(curve.title() + ": " + count + ", no step").withClass("trend-title");
+            return p(curve.title() + ": " + count + (benchmark.doubts().isEmpty() ? ", no step" : ""))
+                    .withClass("trend-title");
         }
         return div(
                 p(curve.title()).withClass("trend-title"),

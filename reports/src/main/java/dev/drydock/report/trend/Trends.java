@@ -17,10 +17,15 @@ public record Trends(String name, int results, List<Benchmark> benchmarks, Strin
         benchmarks = List.copyOf(benchmarks);
     }
 
-    /** One benchmark with a curve for each quantity. */
-    public record Benchmark(String name, List<Curve> curves) {
+    /**
+     * One benchmark with a curve for each quantity.
+     *
+     * @param doubts sentences that say why its steps may be wrong or incomplete
+     */
+    public record Benchmark(String name, List<Curve> curves, List<String> doubts) {
         public Benchmark {
             curves = List.copyOf(curves);
+            doubts = List.copyOf(doubts);
         }
     }
 

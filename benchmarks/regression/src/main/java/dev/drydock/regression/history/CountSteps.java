@@ -1,128 +1,170 @@
 package dev.drydock.regression.history;
 
-import dev.drydock.regression.AllocatedBytes;
-import dev.drydock.stats.Samples;
-import dev.drydock.stats.StepFit;
+import dev.drydock.regression.ComparedBenchmark.Count;
+import dev.drydock.regression.ComparedForks;
+import dev.drydock.regression.history.Doubt.Reason;
 import dev.drydock.stats.Steps.Step;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntToDoubleFunction;
-import java.util.function.IntUnaryOperator;
-import java.util.function.ToDoubleFunction;
-import java.util.stream.IntStream;
-import org.apache.commons.math3.stat.StatUtils;
+import java.util.Optional;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 
 /**
- * Finds steps in exact counts: every change is one. Only allocated bytes vary slightly, and more so in whole scenarios,
- * whose processes allocate at one of two levels.
+ * Finds the steps of a count. Each result is judged once, in its own units, against the result before it and against the
+ * current level. The answer is firm only if both agree with each other, with the forks, and with the result's own
+ * comparison. A {@link NoisyCount} gets other steps, and no firm answer.
  */
 final class CountSteps {
-    /** A lasting change of this share is searched for however noisy a count is. */
-    private static final double ALWAYS_RELEVANT = 0.04;
+    private final List<CountLevel> scale;
 
-    /** A count that rises and falls back in more than one out of this many measurements is not exact. */
-    private static final int OFTEN = 8;
+    /** With values on the scale. */
+    private final List<Step> steps = new ArrayList<>();
 
-    private static final int FEWEST_FALLS = 3;
+    private final List<Doubt> doubts = new ArrayList<>();
 
-    /** Levels are products, which can have rounding errors. */
-    private static final double ROUNDING = 1e-12;
+    /** The index of the latest step. */
+    private int since;
 
-    /** A change that is this many times the usual fall of such a count is a step at once. */
-    private static final int JUMP = 4;
+    /** The index of the most exact count since then. */
+    private int level;
 
-    private CountSteps() {}
-
-    /** @param complete false if noise may hide further steps */
-    record Found(List<Step> steps, boolean complete) {}
-
-    static boolean isStep(double before, double after, double tolerance) {
-        double apart = Math.abs(after - before);
-        return tolerance == 0
-                ? apart > ROUNDING * Math.abs(before)
-                : apart >= AllocatedBytes.LEAST && apart > tolerance * Math.min(before, after);
+    CountSteps(List<CountLevel> scale) {
+        this.scale = scale;
+        for (int at = 1; at < scale.size(); at++) {
+            judge(at);
+        }
+        NoisyCount.steps(scale, steps).ifPresent(clear -> {
+            steps.clear();
+            steps.addAll(clear);
+            doubts.clear();
+            doubts.add(new Doubt(Reason.NOISY, ""));
+        });
     }
 
-    /** Tells whether the measurements behind two values rule out a step between them. */
-    interface Alike {
-        /** Takes the indices of both values, and that of the latest step. */
-        boolean test(int earlier, int later, int since);
+    /** Returns the steps, each in the units of its first result. */
+    List<Step> steps() {
+        return steps.stream()
+                .map(step -> new Step(
+                        step.at(),
+                        scale.get(step.at()).counted(step.before()),
+                        scale.get(step.at()).counted(step.after())))
+                .toList();
+    }
+
+    List<Doubt> doubts() {
+        return doubts;
+    }
+
+    private void judge(int at) {
+        CountLevel next = scale.get(at);
+        if (next.tolerance() < scale.get(at - 1).tolerance() && next.baseline() >= since) {
+            // What an earlier result tolerated is not this build's change.
+            level = next.baseline();
+        }
+        List<Integer> differing = Stream.of(at - 1, level)
+                .filter(earlier -> differs(earlier, next, next.value()))
+                .toList();
+        Optional<Integer> from =
+                differing.stream().filter(earlier -> forksAllow(earlier, next)).findFirst();
+        doubt(at, from, !differing.isEmpty())
+                .ifPresent(reason -> doubts.add(new Doubt(reason, next.point().build())));
+        if (from.isPresent()) {
+            steps.add(new Step(at, scale.get(from.get()).value(), next.value()));
+            since = at;
+        }
+        if (from.isPresent() || next.tolerance() < scale.get(level).tolerance()) {
+            level = at;
+        }
+    }
+
+    /** Returns true if an earlier level differs from a value of the scale, as a result would have counted them. */
+    private boolean differs(int earlier, CountLevel result, double value) {
+        return CountLevel.isStep(
+                result.counted(scale.get(earlier).value()), result.counted(value), tolerance(earlier, result));
+    }
+
+    private double tolerance(int earlier, CountLevel later) {
+        return earlier == later.baseline()
+                ? later.tolerance()
+                : Math.max(scale.get(earlier).tolerance(), later.tolerance());
+    }
+
+    /** A comparison with a build of the current level knows more than the few forks that were saved. */
+    private boolean forksAllow(int index, CountLevel later) {
+        CountLevel earlier = scale.get(index);
+        if ((later.result().hasChanged() && later.baseline() >= since)
+                || earlier.result().jdk() != later.result().jdk()
+                || !(isVague(earlier.count()) || isVague(later.count()))) {
+            return true;
+        }
+        Count change = new Count(
+                earlier.count().after(),
+                later.count().after(),
+                earlier.count().mean() || later.count().mean());
+        return CountLevel.isStep(change.before(), change.after(), Math.min(earlier.tolerance(), later.tolerance()))
+                && new ComparedForks(ComparedForks.of(earlier.count()), ComparedForks.of(later.count())).show(change);
+    }
+
+    private static boolean isVague(Count count) {
+        return count.chance() || !count.forks().isEmpty();
     }
 
     /**
-     * @param tolerance the relative change of each value that may be chance
-     * @param baseline the index of the value from which each was scaled
+     * @param from the index from which the result at the other one is a step
+     * @param suggested whether its value alone would be a step
      */
-    static Found of(double[] values, IntToDoubleFunction tolerance, IntUnaryOperator baseline, Alike alike) {
-        List<Step> steps = new ArrayList<>();
-        int level = 0;
-        for (int i = 1; i < values.length; i++) {
-            double chance = tolerance.applyAsDouble(i);
-            int since = steps.isEmpty() ? 0 : steps.getLast().at();
-            // What an earlier result tolerated is not this build's change.
-            if (chance < tolerance.applyAsDouble(i - 1) && baseline.applyAsInt(i) >= since) {
-                level = baseline.applyAsInt(i);
-            } else {
-                chance = Math.max(chance, tolerance.applyAsDouble(level));
-            }
-            if (isStep(values[level], values[i], chance) && !alike.test(level, i, since)) {
-                steps.add(new Step(i, values[level], values[i]));
-                level = i;
-            } else if (isStep(values[i - 1], values[i], Math.max(chance, tolerance.applyAsDouble(i - 1)))
-                    && !alike.test(i - 1, i, since)) {
-                // The previous value was tolerated, but on the other side of the level.
-                steps.add(new Step(i, values[i - 1], values[i]));
-                level = i;
-            } else if (tolerance.applyAsDouble(i) < tolerance.applyAsDouble(level)) {
-                level = i;
-            }
+    private Optional<Reason> doubt(int at, Optional<Integer> from, boolean suggested) {
+        CountLevel next = scale.get(at);
+        boolean listed = from.isPresent();
+        if (listed && from.get() != at - 1) {
+            return Optional.of(Reason.GRADUAL);
         }
-        // Only falls are evidence of noise, so that a further regression cannot hide the earlier ones.
-        List<Step> falls = IntStream.range(1, steps.size())
-                .filter(i -> fallsBack(steps.get(i - 1), steps.get(i)))
-                .mapToObj(steps::get)
-                .toList();
-        return falls.size() < FEWEST_FALLS || OFTEN * falls.size() <= values.length
-                ? new Found(steps, true)
-                : inNoise(
-                        values,
-                        falls,
-                        IntStream.range(0, values.length)
-                                .mapToDouble(tolerance)
-                                .min()
-                                .orElseThrow());
+        if (dependsOnScaling(at, listed)) {
+            return Optional.of(Reason.ENVIRONMENT);
+        }
+        boolean atBaseline = !differs(level, next, next.environment().scaled());
+        boolean sameBuild =
+                next.point().build().equals(scale.get(at - 1).point().build());
+        return next.count().chance()
+                        || suggested != listed
+                        || (atBaseline && next.result().hasChanged() != listed)
+                        || (listed && sameBuild)
+                        || mayBeLuck(at, listed)
+                ? Optional.of(Reason.UNCONFIRMED)
+                : Optional.empty();
     }
 
-    /** Returns true if a step undoes most of a rise. */
-    private static boolean fallsBack(Step rise, Step next) {
-        return rise.after() > rise.before()
-                && next.after() < (rise.before() + rise.after()) / 2
-                && next.after() < next.before();
+    /** Returns true if the previous build was counted in another environment, and is not known to equal the baseline. */
+    private boolean dependsOnScaling(int at, boolean listed) {
+        CountLevel previous = scale.get(at - 1);
+        CountLevel next = scale.get(at);
+        if (next.baseline() == at - 1
+                || (next.baseline() == previous.baseline() && !previous.result().hasChanged())) {
+            return false;
+        }
+        // Any scaling may have carried a change over its tolerance.
+        double tolerance = listed ? 0 : tolerance(at - 1, next);
+        return (listed && previous.result().jdk() != next.result().jdk())
+                || DoubleStream.of(next.environment().scaled(), previous.value())
+                        .anyMatch(value -> CountLevel.isStep(previous.counted(value), next.counted(value), tolerance));
     }
 
-    private static Found inNoise(double[] values, List<Step> falls, double tolerance) {
-        List<Step> steps = KeptSteps.of(values, at -> values[at - 1] * (1 + tolerance), some -> {
-            List<Step> known =
-                    falls.stream().filter(fall -> fall.at() < some.length).toList();
-            return search(some, known.size() < FEWEST_FALLS ? falls : known);
-        });
-        // The check is as strict as an exact count, so it also sees what is too small for the search.
-        return new Found(
-                steps, StatUtils.min(values) > 0 && StepFit.explains(steps, values, Math.max(tolerance, ROUNDING)));
+    /** Returns true if two neighbours differ, and all forks of either may have been unusual. */
+    private boolean mayBeLuck(int at, boolean listed) {
+        CountLevel previous = scale.get(at - 1);
+        CountLevel next = scale.get(at);
+        return (previous.result().few() || next.result().few())
+                && (listed || (previous.result().jdk() == next.result().jdk() && !agree(at - 1, at + 1)))
+                && !(agree(at - ComparedForks.FEWEST, at) && agree(at, at + ComparedForks.FEWEST));
     }
 
-    private static List<Step> search(double[] values, List<Step> falls) {
-        double size = JUMP * median(falls, fall -> fall.before() - fall.after());
-        double share = JUMP * median(falls, fall -> -fall.change());
-        List<Integer> jumps = IntStream.range(1, values.length)
-                .filter(i -> Math.abs(values[i] - values[i - 1])
-                        > Math.max(size, share * Math.min(values[i], values[i - 1])))
-                .boxed()
-                .toList();
-        return NoisySteps.of(values, jumps, Math.min(ALWAYS_RELEVANT, share));
-    }
-
-    private static double median(List<Step> steps, ToDoubleFunction<Step> value) {
-        return Samples.of(steps.stream().mapToDouble(value).toArray()).quantile(0.5);
+    /** Returns true if there are results in a range of indices, and all have the same count. */
+    private boolean agree(int from, int until) {
+        return from >= 0
+                && until <= scale.size()
+                && scale.subList(from, until).stream()
+                        .noneMatch(each -> CountLevel.isStep(
+                                scale.get(from).count().after(), each.count().after(), each.tolerance()));
     }
 }

@@ -3,6 +3,7 @@ package dev.drydock.regression.history;
 import dev.drydock.regression.Benchmark;
 import dev.drydock.stats.Steps.Step;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * History of one quantity of a benchmark from build to build.
@@ -10,8 +11,8 @@ import java.util.List;
  * @param quantity {@link #TIME}, {@link #TIME_OF} and the name of a part, or the name of a count such as {@code bytes}
  * @param reference the oldest build, to which all levels are relative
  * @param points in the order of the file; those of a count begin with the reference
- * @param steps lasting changes of the level; each {@code at} is an index of a point
- * @param unsettled true if the level seems to change where there are too few results for a step
+ * @param steps lasting changes of the level; each {@code at} is an index of a point. Those of a count are as measured there
+ * @param doubts where the steps may be wrong or incomplete
  */
 public record Curve(
         Benchmark benchmark,
@@ -19,13 +20,14 @@ public record Curve(
         String reference,
         List<Point> points,
         List<Step> steps,
-        boolean unsettled) {
+        List<Doubt> doubts) {
     public static final String TIME = "time";
     public static final String TIME_OF = "time of ";
 
     public Curve {
         points = List.copyOf(points);
         steps = List.copyOf(steps);
+        doubts = List.copyOf(doubts);
     }
 
     /**
@@ -33,9 +35,27 @@ public record Curve(
      *
      * @param build that was measured
      * @param at time in ISO 8601; empty if the file does not contain it
-     * @param value time as a multiple of the reference's time, or a count
+     * @param value time as a multiple of the reference's time, or a count as in the first result's environment
      */
     public record Point(String build, String at, double value) {}
+
+    /** Returns true if its steps may be wrong or incomplete. */
+    public boolean unsettled() {
+        return !doubts.isEmpty();
+    }
+
+    /** Returns it as the successor of a curve that its baseline is not part of. */
+    Curve unlinked() {
+        Doubt first =
+                new Doubt(Doubt.Reason.UNLINKED, points.get(isTime() ? 0 : 1).build());
+        return new Curve(
+                benchmark,
+                quantity,
+                reference,
+                points,
+                steps,
+                Stream.concat(Stream.of(first), doubts.stream()).toList());
+    }
 
     public boolean isTime() {
         return isTime(quantity);

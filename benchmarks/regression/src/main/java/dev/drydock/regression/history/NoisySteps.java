@@ -98,14 +98,12 @@ final class NoisySteps {
         for (int i = 0; i <= jumps.size(); i++) {
             int from = i == 0 ? 0 : jumps.get(i - 1);
             int until = i < jumps.size() ? jumps.get(i) : values.length;
-            double[] shifted = aboveZero(Arrays.copyOfRange(values, from, until));
-            double shift = shifted[0] - values[from];
-            List<Step> within = Steps.of(shifted, margin);
+            List<Step> within = Steps.of(Arrays.copyOfRange(values, from, until), margin);
             if (i > 0) {
                 int end = within.isEmpty() ? until : from + within.getFirst().at();
                 steps.add(jump(values, level, from, end, margin));
             }
-            within.forEach(step -> steps.add(new Step(from + step.at(), step.before() - shift, step.after() - shift)));
+            within.forEach(step -> steps.add(new Step(from + step.at(), step.before(), step.after())));
             level = steps.isEmpty() ? 0 : steps.getLast().at();
         }
         return steps;
@@ -125,14 +123,6 @@ final class NoisySteps {
                         > margin * Math.min(step.before(), step.after()))
                 .findFirst()
                 .orElse(single);
-    }
-
-    /** Shifts values so that they have logarithms, because a count may be 0. */
-    private static double[] aboveZero(double[] values) {
-        double least = Samples.of(values).min();
-        return least > 0
-                ? values
-                : Arrays.stream(values).map(value -> value + 1 - least).toArray();
     }
 
     private static Samples part(double[] values, int from, int until) {

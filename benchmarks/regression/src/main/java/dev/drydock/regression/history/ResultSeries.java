@@ -27,7 +27,6 @@ final class ResultSeries {
 
     /** Adds a result, whose builds have these names in the history. */
     void add(String oldBuild, String newBuild, ComparedBenchmark result) {
-        int jdk = result.conditions().jdk();
         Map<String, Change> times = new TreeMap<>();
         result.time().ifPresent(time -> times.put(Curve.TIME, time));
         result.parts().forEach((name, time) -> times.put(Curve.TIME_OF + name, time));
@@ -38,21 +37,25 @@ final class ResultSeries {
                         quantities.computeIfAbsent(quantity, any -> TimeLevels.after(compared, benchmark)))
                 .add(oldBuild, newBuild, result.at(), time));
         compared.add(List.of(oldBuild, newBuild));
+        result.counts()
+                .keySet()
+                .forEach(name -> quantities.computeIfAbsent(
+                        Curve.isTime(name) ? "counted " + name : name, _ -> new CountLevels(benchmark, name)));
         quantities.forEach((quantity, known) -> {
             if (known instanceof TimeLevels timed && !times.containsKey(quantity)) {
                 timed.addUntimed(oldBuild, newBuild);
-            } else if (known instanceof CountLevels counted && !result.counts().containsKey(counted.name())) {
-                counted.addGap();
+            } else if (known instanceof CountLevels counted) {
+                counted.add(oldBuild, newBuild, result);
             }
         });
-        result.counts()
-                .forEach((name, count) -> ((CountLevels) quantities.computeIfAbsent(
-                                Curve.isTime(name) ? "counted " + name : name, any -> new CountLevels(benchmark, name)))
-                        .add(oldBuild, newBuild, result.at(), jdk, count, result.hasFewPairs()));
     }
 
     /** Returns the curves of all quantities. */
     Stream<Curve> curves(double margin) {
-        return quantities.entrySet().stream().flatMap(each -> each.getValue().curves(each.getKey(), margin).stream());
+        return quantities.entrySet().stream().flatMap(each -> {
+            List<Curve> curves = each.getValue().curves(each.getKey(), margin);
+            return Stream.concat(
+                    curves.stream().limit(1), curves.stream().skip(1).map(Curve::unlinked));
+        });
     }
 }

@@ -5,6 +5,7 @@ import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark.Change;
 import dev.drydock.regression.decision.Series;
 import dev.drydock.regression.history.Curve.Point;
+import dev.drydock.regression.history.Doubt.Reason;
 import dev.drydock.stats.Samples;
 import dev.drydock.stats.StepFit;
 import dev.drydock.stats.Steps;
@@ -12,8 +13,8 @@ import dev.drydock.stats.Steps.Step;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,8 +42,11 @@ final class TimeLevels implements Levels {
     /** For each build without a time, the build whose level it is assumed to have. */
     private final Map<String, String> standIns = new HashMap<>();
 
-    /** The references of the scales that rest on such an assumption. */
-    private final Set<String> bridged = new HashSet<>();
+    /** The builds whose change of time is unknown. */
+    private final Set<String> untimed = new LinkedHashSet<>();
+
+    /** For each scale, the first baseline that is drawn with a doubtful change which the search leaves out. */
+    private final Map<String, String> unclear = new HashMap<>();
 
     /**
      * A result on a scale.
@@ -73,9 +77,9 @@ final class TimeLevels implements Levels {
     }
 
     /** Creates levels that begin with results without a time, each given by its older and its newer build. */
-    static TimeLevels after(List<List<String>> untimed, Benchmark benchmark) {
+    static TimeLevels after(List<List<String>> earlier, Benchmark benchmark) {
         TimeLevels levels = new TimeLevels(benchmark);
-        untimed.forEach(builds -> levels.addUntimed(builds.getFirst(), builds.getLast()));
+        earlier.forEach(builds -> levels.addUntimed(builds.getFirst(), builds.getLast()));
         return levels;
     }
 
@@ -109,11 +113,14 @@ final class TimeLevels implements Levels {
         String baseline = orStandIn(oldBuild);
         Level old = levels.computeIfAbsent(baseline, build -> Level.of(build, new Point(build, "", 1)));
         if (!baseline.equals(oldBuild)) {
-            bridged.add(old.reference);
+            untimed.add(oldBuild);
         }
         List<Level> scale = scales.getOrDefault(old.reference, List.of(old));
         old = old.doubtful ? settle(old, scale, margin) : old;
         levels.put(baseline, old);
+        if (Math.abs(old.drawn / old.firm - 1) > margin) {
+            unclear.putIfAbsent(old.reference, baseline);
+        }
         double previous = scale.getLast().firm;
         double expected = previous / old.firm - 1;
         Change time = result.time;
@@ -216,10 +223,13 @@ final class TimeLevels implements Levels {
         times.forEach((builds, result) -> result.ifPresentOrElse(
                 timed -> place(builds.getFirst(), builds.getLast(), timed, margin),
                 () -> link(builds.getFirst(), builds.getLast())));
-        boolean untimed =
-                times.entrySet().stream().anyMatch(each -> each.getValue().isEmpty() && !isOnOneScale(each.getKey()));
+        times.forEach((builds, result) -> {
+            if (result.isEmpty() && !isOnOneScale(builds)) {
+                untimed.add(builds.getLast());
+            }
+        });
         return scales.values().stream()
-                .map(scale -> curve(quantity, scale, margin, untimed))
+                .map(scale -> curve(quantity, scale, margin))
                 .toList();
     }
 
@@ -228,22 +238,25 @@ final class TimeLevels implements Levels {
                 && levels.get(builds.getFirst()).reference.equals(levels.get(builds.getLast()).reference);
     }
 
-    /** @param untimed whether the change of some result is unknown */
-    private Curve curve(String quantity, List<Level> scale, double margin, boolean untimed) {
+    private Curve curve(String quantity, List<Level> scale, double margin) {
         double[] firm = scale.stream().mapToDouble(Level::firm).toArray();
         List<Step> steps = blamed(NoisySteps.ofTimes(searched(scale), firm, margin), scale);
-        boolean unclear = scale.stream().anyMatch(each -> Math.abs(each.point.value() / each.searched - 1) > margin);
+        List<Doubt> doubts = new ArrayList<>();
+        untimed.forEach(build -> doubts.add(new Doubt(Reason.MISSING, build)));
+        if (unclear.containsKey(scale.getFirst().reference)) {
+            doubts.add(new Doubt(Reason.UNCONFIRMED, unclear.get(scale.getFirst().reference)));
+        }
         // Doubtful results make no step, but they can contradict one.
         double[] values = scale.stream().mapToDouble(Level::searched).toArray();
+        if (!StepFit.explains(steps, values, margin)) {
+            doubts.add(new Doubt(Reason.TOO_FEW, ""));
+        }
         return new Curve(
                 benchmark,
                 quantity,
                 scale.getFirst().reference,
                 scale.stream().map(Level::point).toList(),
                 steps,
-                untimed
-                        || unclear
-                        || bridged.contains(scale.getFirst().reference)
-                        || !StepFit.explains(steps, values, margin));
+                doubts);
     }
 }

@@ -463,12 +463,9 @@ class GeneratedHistoryTest {
             double[] bytes = truth.stream().mapToDouble(each -> 100_000 * each).toArray();
             assertThat(curve().steps().stream().map(Step::at).toList())
                     .as(() -> String.join("\n", lines))
-                    .isEqualTo(
-                            CountSteps.of(bytes, any -> 0.005, at -> at - 1, (earlier, later, since) -> false)
-                                    .steps()
-                                    .stream()
-                                    .map(Step::at)
-                                    .toList());
+                    .isEqualTo(PlainCounts.of(bytes, any -> 0.005).steps().stream()
+                            .map(Step::at)
+                            .toList());
         }
     }
 
@@ -481,9 +478,7 @@ class GeneratedHistoryTest {
             double[] counts = IntStream.range(0, 40)
                     .mapToDouble(i -> Math.rint(random.nextGaussian(1000, random.nextInt(12) == 0 ? 100 : 25)))
                     .toArray();
-            assertThat(CountSteps.of(counts, any -> 0.005, any -> 0, (earlier, later, since) -> false)
-                            .steps())
-                    .allMatch(step -> Math.abs(step.change()) > 0.005);
+            assertThat(PlainCounts.of(counts, any -> 0.005).steps()).allMatch(step -> Math.abs(step.change()) > 0.005);
         }
     }
 

@@ -468,7 +468,7 @@ class ResultHistoryTest {
                 double stray = i > 1 && truth[old] == 0 && name.equals("bytes") ? random.nextInt(2) : 0;
                 count("c" + old, "c" + i, name, environment * truth[old] + stray, environment * truth[i]);
                 if (truth[i] != truth[i - 1]) {
-                    expected.add(new Step(i, truth[i - 1], truth[i]));
+                    expected.add(new Step(i, environment * truth[i - 1], environment * truth[i]));
                 }
             }
             assertThat(only(history()).steps()).as(Arrays.toString(truth)).isEqualTo(expected);
@@ -630,7 +630,7 @@ class ResultHistoryTest {
     }
 
     private static long rises(double[] counts) {
-        return CountSteps.of(counts, any -> 0, at -> at - 1, (earlier, later, since) -> false).steps().stream()
+        return PlainCounts.of(counts, any -> 0).steps().stream()
                 .filter(step -> step.after() > step.before())
                 .count();
     }

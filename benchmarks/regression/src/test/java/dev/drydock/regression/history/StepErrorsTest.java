@@ -178,13 +178,9 @@ class StepErrorsTest {
                             + (at < from ? 0 : Math.rint(rise)))
                     .toArray();
 
-            CountSteps.Found found = CountSteps.of(
-                    counts,
-                    at -> at == counts.length - 1 && at > from && !spikes ? 0.1 : 0,
-                    at -> at - 1,
-                    (earlier, later, since) -> false);
+            CountSteps found = PlainCounts.of(counts, at -> at == counts.length - 1 && at > from && !spikes ? 0.1 : 0);
 
-            if (found.complete()) {
+            if (found.doubts().isEmpty()) {
                 assertThat(found.steps()).as(Arrays.toString(counts)).anyMatch(step -> step.at() == from);
             }
         }
@@ -225,8 +221,8 @@ class StepErrorsTest {
         }
     }
 
-    private static CountSteps.Found ofCounts(double[] counts) {
-        return CountSteps.of(counts, any -> 0, at -> at - 1, (earlier, later, since) -> false);
+    private static CountSteps ofCounts(double[] counts) {
+        return PlainCounts.of(counts, any -> 0);
     }
 
     @Test

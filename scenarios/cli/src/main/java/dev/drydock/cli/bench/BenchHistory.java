@@ -51,9 +51,11 @@ record BenchHistory(Path file, List<String> patterns, double margin, boolean jso
         if (json) {
             out.print(BenchHistoryJson.of(history));
             curves.courses().stream()
-                    .filter(BenchHistoryText::hasTooFew)
-                    .forEach(course ->
-                            err.println("warning: " + course.label() + " has too few results to show every step"));
+                    .filter(BenchHistoryCurves.Course::hasTooFew)
+                    .forEach(course -> {
+                        err.println("warning: " + course.label() + " has too few results to show every step");
+                        BenchHistoryWords.doubts(course.curves()).forEach(doubt -> err.println("    " + doubt));
+                    });
         } else {
             Screen screen = new Screen(style);
             new BenchHistoryText(curves, style, Console.wraps()).describe(screen);

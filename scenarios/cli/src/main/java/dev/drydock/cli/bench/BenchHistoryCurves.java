@@ -2,15 +2,18 @@ package dev.drydock.cli.bench;
 
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.history.Curve;
+import dev.drydock.regression.history.Doubt.Reason;
 import dev.drydock.regression.history.ResultHistory;
 import dev.drydock.report.trend.Trends;
 import dev.drydock.scenario.run.DrydockVersion;
 import dev.drydock.scenario.text.Visible;
+import dev.drydock.stats.Steps;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Curves of a history, grouped by benchmark; those with the newest steps come first. */
 final class BenchHistoryCurves {
@@ -38,6 +41,20 @@ final class BenchHistoryCurves {
 
         boolean hasSteps() {
             return curves.stream().anyMatch(curve -> !curve.steps().isEmpty());
+        }
+
+        /** Returns true if its times are too few or too noisy to show every step. */
+        boolean needsMoreTimes() {
+            return curves.stream()
+                            .flatMap(curve -> curve.doubts().stream())
+                            .anyMatch(doubt -> doubt.reason() == Reason.TOO_FEW)
+                    || !main().isTime()
+                    || (!hasSteps() && main().points().size() < 2 * Steps.SHORTEST);
+        }
+
+        /** Returns true if its steps may be wrong or incomplete. */
+        boolean hasTooFew() {
+            return needsMoreTimes() || curves.stream().anyMatch(Curve::unsettled);
         }
     }
 
@@ -85,9 +102,17 @@ final class BenchHistoryCurves {
         List<Trends.Benchmark> benchmarks = courses.stream()
                 .map(course -> new Trends.Benchmark(
                         course.label,
-                        course.curves.stream().map(BenchHistoryCurves::curve).toList()))
+                        course.curves.stream().map(BenchHistoryCurves::curve).toList(),
+                        doubts(course)))
                 .toList();
         return new Trends(Visible.of(name), history.results(), benchmarks, DrydockVersion.number());
+    }
+
+    private static List<String> doubts(Course course) {
+        return Stream.concat(
+                        BenchHistoryWords.doubts(course.curves).stream(),
+                        course.needsMoreTimes() ? Stream.of(BenchHistoryWords.MORE_TIMES) : Stream.empty())
+                .toList();
     }
 
     private static Trends.Curve curve(Curve curve) {

@@ -24,7 +24,7 @@ public record BenchHistoryJson(
         @Json("When it was measured, in UTC.") String at,
         String buildBefore,
         double levelBefore,
-        @Json("Relative to reference.") double level,
+        @Json("A time relative to reference, or a count.") double level,
         @Json("The build that all are compared with.") String reference) {
 
     /** Returns a line for each step. */

@@ -9,7 +9,6 @@ import dev.drydock.report.block.Listing;
 import dev.drydock.report.block.Screen;
 import dev.drydock.report.block.Screen.Need;
 import dev.drydock.report.text.TextStyle;
-import dev.drydock.stats.Steps;
 import dev.drydock.stats.Steps.Step;
 import java.util.List;
 import java.util.stream.Stream;
@@ -49,13 +48,8 @@ record BenchHistoryText(BenchHistoryCurves history, TextStyle style, boolean wra
                 "",
                 Stream.concat(flat.stream(), stepped.reversed().stream()).toList(),
                 Stream.concat(stepped.stream(), flat.stream()).toList());
-        if (history.courses().stream().anyMatch(BenchHistoryText::hasTooFew)) {
-            screen.add(
-                    Need.MAIN,
-                    Console.wrapped(
-                            "A step in time needs " + Steps.SHORTEST + " results before it and " + Steps.SHORTEST
-                                    + " from it on, more if they vary.",
-                            ""));
+        if (history.courses().stream().anyMatch(BenchHistoryCurves.Course::needsMoreTimes)) {
+            screen.add(Need.MAIN, Console.wrapped(BenchHistoryWords.MORE_TIMES, ""));
         }
     }
 
@@ -76,12 +70,6 @@ record BenchHistoryText(BenchHistoryCurves history, TextStyle style, boolean wra
                 + span;
     }
 
-    static boolean hasTooFew(BenchHistoryCurves.Course course) {
-        return course.curves().stream().anyMatch(Curve::unsettled)
-                || !course.main().isTime()
-                || (!course.hasSteps() && course.main().points().size() < 2 * Steps.SHORTEST);
-    }
-
     private String lines(BenchHistoryCurves.Course course) {
         int room = style.width() - history.labelWidth() - 2 * GAP.length() - FLAT.length();
         boolean beside = room >= SHORTEST_CURVE;
@@ -97,8 +85,8 @@ record BenchHistoryText(BenchHistoryCurves history, TextStyle style, boolean wra
         String curve = BenchHistoryCurve.of(
                 course.main().points().stream().mapToDouble(Point::value).toArray(), width, style.blocks());
         text.append(curve);
-        if (!course.hasSteps() || hasTooFew(course)) {
-            text.append(" ".repeat(width - curve.length())).append(GAP).append(hasTooFew(course) ? FEW : FLAT);
+        if (!course.hasSteps() || course.hasTooFew()) {
+            text.append(" ".repeat(width - curve.length())).append(GAP).append(course.hasTooFew() ? FEW : FLAT);
         }
         text.append('\n');
         for (Curve each : course.curves()) {
@@ -106,6 +94,8 @@ record BenchHistoryText(BenchHistoryCurves history, TextStyle style, boolean wra
                     .forEach(step ->
                             text.append(INDENT).append(sentence(each, step)).append('\n'));
         }
+        BenchHistoryWords.doubts(course.curves())
+                .forEach(doubt -> text.append(INDENT).append(wrapped(doubt)).append('\n'));
         return text.toString();
     }
 

@@ -1,14 +1,28 @@
 package dev.drydock.cli.bench;
 
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.regression.AllocatedBytes;
 import dev.drydock.regression.history.Curve;
 import dev.drydock.regression.history.Curve.Point;
+import dev.drydock.regression.history.Doubt.Reason;
 import dev.drydock.scenario.text.Visible;
+import dev.drydock.stats.Steps;
 import dev.drydock.stats.Steps.Step;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 
 /** Wording of the steps in a history. */
 final class BenchHistoryWords {
+    static final String MORE_TIMES = "A step in time needs " + Steps.SHORTEST + " results before it and "
+            + Steps.SHORTEST + " from it on, more if they vary.";
+
+    private static final int NAMED_BUILDS = 3;
 
     private BenchHistoryWords() {}
 
@@ -36,6 +50,33 @@ final class BenchHistoryWords {
         }
         return BenchWords.beside(step.after(), step.before()) + " " + Visible.of(curve.quantity()) + " instead of "
                 + BenchWords.beside(step.before(), step.after());
+    }
+
+    /** Says where the steps of a benchmark are uncertain, and why. {@link #MORE_TIMES} covers too few times. */
+    static List<String> doubts(List<Curve> curves) {
+        Map<String, Map<Reason, Set<String>>> builds = new LinkedHashMap<>();
+        curves.forEach(curve -> curve.doubts().stream()
+                .filter(doubt -> doubt.reason() != Reason.TOO_FEW)
+                .forEach(doubt -> builds.computeIfAbsent(curve.quantity(), _ -> new EnumMap<>(Reason.class))
+                        .computeIfAbsent(doubt.reason(), _ -> new LinkedHashSet<>())
+                        .add(doubt.build())));
+        List<String> sentences = new ArrayList<>();
+        builds.forEach((quantity, reasons) -> reasons.forEach((reason, at) -> sentences.add(Visible.of(quantity
+                + " uncertain" + (reason == Reason.NOISY ? "" : " at " + ListText.some(at, NAMED_BUILDS)) + ": "
+                + why(reason)))));
+        return sentences;
+    }
+
+    private static String why(Reason reason) {
+        return switch (reason) {
+            case TOO_FEW -> MORE_TIMES;
+            case NOISY -> "the count is noisy, so only clear changes are listed";
+            case MISSING -> "not measured";
+            case UNLINKED -> "no earlier result has its baseline";
+            case UNCONFIRMED -> "the measurements are inconclusive";
+            case GRADUAL -> "the change may have begun earlier";
+            case ENVIRONMENT -> "the JDK or the baseline's count changed too";
+        };
     }
 
     /** Title of a curve. */

@@ -181,6 +181,31 @@ public class BenchHistoryTest {
         print(List.of(), true);
         assertThat(err.toString().contains("MapStep.steps has too few"))
                 .isEqualTo(out.toString().contains("too few"));
+        assertThat(Files.readString(folder.resolve("results.html")).contains("Too few results"))
+                .isEqualTo(out.toString().contains("too few"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            "new":216.0      | "new":400,"chance":true | bytes uncertain at c12: the measurements are inconclusive
+            "bytes":         | "other":                | bytes uncertain at c12: not measured
+            "change":        | "other":                | time uncertain at c12: not measured
+            "old":"v1"       | "old":"v2"              | time uncertain at c12: no earlier result has its baseline
+            """)
+    void everyOutputSaysWhereACurveIsUncertain(String key, String instead, String doubt) throws Exception {
+        List<String> lines = new ArrayList<>();
+        for (int i = 0; i < 30; i++) {
+            String line = line("A.a", i, 0, 216);
+            lines.add(i == 12 ? line.replace(key, instead) : line);
+        }
+        Files.write(file, lines);
+
+        print(List.of(), false);
+        print(List.of(), true);
+
+        assertThat(out.toString()).contains("too few", doubt).doesNotContain("no step", "A step in time needs");
+        assertThat(err.toString()).contains("A.a has too few", doubt);
+        assertThat(folder.resolve("results.html")).content().contains(doubt).doesNotContain(", no step");
     }
 
     @Test

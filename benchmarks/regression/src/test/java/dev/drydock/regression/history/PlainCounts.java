@@ -1,0 +1,29 @@
+package dev.drydock.regression.history;
+
+import dev.drydock.regression.ComparedBenchmark.Count;
+import dev.drydock.regression.history.CountLevel.Counted;
+import dev.drydock.regression.history.CountLevel.Environment;
+import dev.drydock.regression.history.Curve.Point;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
+
+/** Counts in one environment, each of which was compared with the one before it. */
+final class PlainCounts {
+    private PlainCounts() {}
+
+    static CountSteps of(double[] counts, IntToDoubleFunction tolerance) {
+        return new CountSteps(IntStream.range(0, counts.length)
+                .mapToObj(at -> {
+                    int old = Math.max(0, at - 1);
+                    double margin = tolerance.applyAsDouble(at);
+                    Counted result = new Counted(
+                            "c" + old, "c" + at, "", 25, new Count(counts[old], counts[at]), margin, margin, false);
+                    return new CountLevel(
+                            new Point("c" + at, "", counts[at]),
+                            result,
+                            old,
+                            new Environment(counts[old], counts[old], 0));
+                })
+                .toList());
+    }
+}
