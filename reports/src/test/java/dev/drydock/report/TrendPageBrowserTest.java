@@ -92,9 +92,10 @@ class TrendPageBrowserTest {
                 "Time compared with " + build,
                 true,
                 times,
-                List.of(new Trends.Step(points / 2, "slower by 10 % since " + build)));
+                List.of(new Trends.Step(points / 2, "slower by 10 % since " + build)),
+                1.1);
         Trends.Curve bytes =
-                new Trends.Curve("Allocated bytes", false, List.of(new Trends.Point("c0", "", 216)), List.of());
+                new Trends.Curve("Allocated bytes", false, List.of(new Trends.Point("c0", "", 216)), List.of(), 216);
         List<Trends.Benchmark> all = new ArrayList<>();
         for (int i = 0; i < benchmarks; i++) {
             all.add(new Trends.Benchmark(benchmarks == 1 ? name : name + " " + i, List.of(time, bytes), List.of()));

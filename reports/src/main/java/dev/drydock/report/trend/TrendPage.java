@@ -122,7 +122,7 @@ public final class TrendPage {
 
     private static DomContent curve(Benchmark benchmark, Curve curve, AtomicInteger charts) {
         if (!isDrawn(curve)) {
-            String count = Quantities.count(curve.points().getLast().value());
+            String count = Quantities.count(curve.latest());
             return p(curve.title() + ": " + count + (benchmark.doubts().isEmpty() ? ", no step" : ""))
                     .withClass("trend-title");
         }

@@ -35,8 +35,9 @@ public record Trends(String name, int results, List<Benchmark> benchmarks, Strin
      * @param title such as {@code Time compared with 3f2a1c9}
      * @param ratio whether values are factors, to be shown as percentages above or below 1
      * @param points at least one
+     * @param latest the last value as measured; the points of a count may be scaled
      */
-    public record Curve(String title, boolean ratio, List<Point> points, List<Step> steps) {
+    public record Curve(String title, boolean ratio, List<Point> points, List<Step> steps, double latest) {
         public Curve {
             points = List.copyOf(points);
             steps = List.copyOf(steps);

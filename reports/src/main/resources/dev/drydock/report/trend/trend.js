@@ -68,7 +68,7 @@ function draw(index) {
       type: 'scatter', data: curve.values.map(inside), symbolSize: curve.values.length > 150 ? 3 : 5,
       itemStyle: { color: colour('--median'), opacity: 0.8 },
     }, {
-      type: 'line', step: 'start', symbol: 'none', data: curve.levels, lineStyle: { color: colour('--tail'), width: 2.2 },
+      type: 'line', step: 'end', symbol: 'none', data: curve.levels, lineStyle: { color: colour('--tail'), width: 2.2 },
       markLine: { silent: true, symbol: 'none', data: stepLines(curve, element('chart-' + index).clientWidth - 84) },
     }],
   }));

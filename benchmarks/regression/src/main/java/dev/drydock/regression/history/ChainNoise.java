@@ -54,10 +54,10 @@ final class ChainNoise {
         return apart(before, Math.min(before, result.count().after()));
     }
 
-    /** Returns true if a result measures the newer build of another again, on the same JDK, and both seem exact. */
+    /** Returns true if a result measures the newer build of another again, under the same conditions, and both seem exact. */
     private static boolean isLink(Counted earlier, Counted later) {
         return later.oldBuild().equals(earlier.newBuild())
-                && later.jdk() == earlier.jdk()
+                && later.isUnder(earlier)
                 && !later.count().mean()
                 && !earlier.count().mean();
     }

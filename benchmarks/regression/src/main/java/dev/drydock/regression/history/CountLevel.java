@@ -1,6 +1,7 @@
 package dev.drydock.regression.history;
 
 import dev.drydock.regression.AllocatedBytes;
+import dev.drydock.regression.ComparedBenchmark.Conditions;
 import dev.drydock.regression.ComparedBenchmark.Count;
 import dev.drydock.regression.history.Curve.Point;
 
@@ -20,19 +21,26 @@ record CountLevel(Point point, Counted result, int baseline, Environment environ
      * @param margin the relative change that its comparison ignored
      * @param tolerance the relative change from another result that may be chance
      * @param few whether it rests on few pairs
+     * @param timed false if the older count may be that of a saved result
      */
     record Counted(
             String oldBuild,
             String newBuild,
             String at,
-            int jdk,
+            Conditions conditions,
             Count count,
             double margin,
             double tolerance,
-            boolean few) {
+            boolean few,
+            boolean timed) {
         /** Returns true if its own comparison has found a change. */
         boolean hasChanged() {
             return !count.chance() && isStep(count.before(), count.after(), margin);
+        }
+
+        /** Returns true if it has the JDK and the flags of another result. */
+        boolean isUnder(Counted other) {
+            return conditions.equals(other.conditions);
         }
 
         boolean isFirm() {

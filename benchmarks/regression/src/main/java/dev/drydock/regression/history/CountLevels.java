@@ -2,7 +2,6 @@ package dev.drydock.regression.history;
 
 import dev.drydock.regression.AllocatedBytes;
 import dev.drydock.regression.Benchmark;
-import dev.drydock.regression.BuildNames;
 import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.ComparedBenchmark.Count;
 import dev.drydock.regression.history.CountLevel.Counted;
@@ -23,22 +22,12 @@ import java.util.stream.Stream;
 final class CountLevels implements Levels {
     private final Benchmark benchmark;
     private final String name;
-    private final List<Comparison> comparisons = new ArrayList<>();
 
-    /** By their older and newer build. */
-    private final Map<List<String>, Comparison> latest = new HashMap<>();
+    /** The results that have this count. */
+    private final Map<Comparison, List<Counted>> comparisons = new LinkedHashMap<>();
 
     private final Map<String, List<CountLevel>> scales = new LinkedHashMap<>();
     private final Map<String, Place> places = new HashMap<>();
-
-    /** The results of one pair of builds that have this count. */
-    private record Comparison(String newBuild, List<Counted> results) {
-        /** Returns the firm results, or else all. */
-        List<Counted> best() {
-            List<Counted> firm = results.stream().filter(Counted::isFirm).toList();
-            return firm.isEmpty() ? results : firm;
-        }
-    }
 
     /** Where a build was last measured on its first scale. */
     private record Place(String reference, int index) {}
@@ -48,40 +37,35 @@ final class CountLevels implements Levels {
         this.name = name;
     }
 
-    /** Adds a result, which may lack this count. That of a commit joins an earlier one, but an equal jar may be a revert. */
-    void add(String oldBuild, String newBuild, ComparedBenchmark result) {
-        Comparison comparison = latest.get(List.of(oldBuild, newBuild));
-        boolean isCommit = BuildNames.of(newBuild).checksum().isEmpty();
-        if (comparison == null || !(isCommit || comparison.equals(comparisons.getLast()))) {
-            comparison = new Comparison(newBuild, new ArrayList<>());
-            comparisons.add(comparison);
-            latest.put(List.of(oldBuild, newBuild), comparison);
-        }
+    /** Adds a result, which may lack this count. */
+    void add(Comparison comparison, ComparedBenchmark result) {
+        List<Counted> results = comparisons.computeIfAbsent(comparison, _ -> new ArrayList<>());
         Count count = result.counts().get(name);
         if (count != null) {
             boolean bytes = name.equals(AllocatedBytes.NAME);
             double margin = count.mean() ? AllocatedBytes.MARGIN_OF_MEANS : AllocatedBytes.margin(benchmark);
-            comparison.results.add(new Counted(
-                    oldBuild,
-                    newBuild,
+            results.add(new Counted(
+                    comparison.oldBuild(),
+                    comparison.newBuild(),
                     result.at(),
-                    result.conditions().jdk(),
+                    result.conditions(),
                     count,
                     bytes ? margin : 0,
                     bytes ? AllocatedBytes.margin(benchmark, count) : 0,
-                    result.hasFewPairs()));
+                    result.hasFewPairs(),
+                    result.time().isPresent()));
         }
     }
 
     @Override
     public List<Curve> curves(String quantity, double margin) {
         List<Counted> results =
-                comparisons.stream().flatMap(each -> each.best().stream()).toList();
+                comparisons.values().stream().flatMap(CountLevels::best).toList();
         double noise = ChainNoise.of(results);
         results.forEach(result -> place(result, noise));
-        List<Doubt> gaps = comparisons.stream()
-                .filter(each -> each.results.isEmpty())
-                .map(each -> new Doubt(Reason.MISSING, each.newBuild))
+        List<Doubt> gaps = comparisons.keySet().stream()
+                .filter(each -> comparisons.get(each).isEmpty())
+                .map(each -> new Doubt(Reason.MISSING, each.newBuild()))
                 .toList();
         return scales.entrySet().stream()
                 .map(scale -> {
@@ -92,10 +76,16 @@ final class CountLevels implements Levels {
                             scale.getKey(),
                             points(scale.getValue()),
                             found.steps(),
+                            scale.getValue().getLast().count().after(),
                             Stream.concat(gaps.stream(), found.doubts().stream())
                                     .toList());
                 })
                 .toList();
+    }
+
+    /** Returns the firm results of a comparison, or else all. */
+    private static Stream<Counted> best(List<Counted> results) {
+        return results.stream().anyMatch(Counted::isFirm) ? results.stream().filter(Counted::isFirm) : results.stream();
     }
 
     /** A fall in another environment may not fit on the scale, so all points rise until none is negative without reason. */
@@ -142,18 +132,19 @@ final class CountLevels implements Levels {
                 result.oldBuild(),
                 result.oldBuild(),
                 "",
-                result.jdk(),
+                result.conditions(),
                 new Count(before, before, count.mean(), 0, false, forks, count.withJmh()),
                 result.margin(),
                 result.tolerance(),
-                result.few());
+                result.few(),
+                result.timed());
         return new CountLevel(
                 new Point(result.oldBuild(), "", before), own, 0, new Environment(before, before, result.stray()));
     }
 
     /**
      * Returns true if the environment has changed the count of a baseline. Noise would pass for such a change, and add
-     * up. What another JDK changes is no noise, however small, and neither is the distance of a mean from a lowest turn.
+     * up. What another JDK or flag changes is no noise, however small, and neither is the distance of a mean from a lowest turn.
      */
     private static boolean hasMoved(Counted earlier, Counted later, double noise) {
         double was = earlier.count().after();
@@ -162,7 +153,7 @@ final class CountLevels implements Levels {
         boolean stray = now > was
                 && now - was <= later.stray()
                 && CountLevel.isStep(now, later.count().after(), later.tolerance());
-        return earlier.jdk() != later.jdk()
+        return !earlier.isUnder(later)
                 || earlier.count().mean() != later.count().mean()
                 || (!stray && CountLevel.isStep(was, now, later.tolerance()) && ChainNoise.apart(was, now) >= noise);
     }

@@ -94,7 +94,7 @@ final class CountSteps {
     private boolean forksAllow(int index, CountLevel later) {
         CountLevel earlier = scale.get(index);
         if ((later.result().hasChanged() && later.baseline() >= since)
-                || earlier.result().jdk() != later.result().jdk()
+                || !later.result().isUnder(earlier.result())
                 || !(isVague(earlier.count()) || isVague(later.count()))) {
             return true;
         }
@@ -120,7 +120,7 @@ final class CountSteps {
         if (listed && from.get() != at - 1) {
             return Optional.of(Reason.GRADUAL);
         }
-        if (dependsOnScaling(at, listed)) {
+        if (dependsOnEnvironment(at, listed)) {
             return Optional.of(Reason.ENVIRONMENT);
         }
         boolean atBaseline = !differs(level, next, next.environment().scaled());
@@ -135,19 +135,22 @@ final class CountSteps {
                 : Optional.empty();
     }
 
-    /** Returns true if the previous build was counted in another environment, and is not known to equal the baseline. */
-    private boolean dependsOnScaling(int at, boolean listed) {
+    /** Returns true if the answer rests on counts from two environments, as when the previous build was not measured again. */
+    private boolean dependsOnEnvironment(int at, boolean listed) {
         CountLevel previous = scale.get(at - 1);
         CountLevel next = scale.get(at);
-        if (next.baseline() == at - 1
+        boolean direct = next.baseline() == at - 1;
+        if (listed && !next.result().isUnder(previous.result())) {
+            return !(direct && next.result().timed());
+        }
+        if (direct
                 || (next.baseline() == previous.baseline() && !previous.result().hasChanged())) {
             return false;
         }
         // Any scaling may have carried a change over its tolerance.
         double tolerance = listed ? 0 : tolerance(at - 1, next);
-        return (listed && previous.result().jdk() != next.result().jdk())
-                || DoubleStream.of(next.environment().scaled(), previous.value())
-                        .anyMatch(value -> CountLevel.isStep(previous.counted(value), next.counted(value), tolerance));
+        return DoubleStream.of(next.environment().scaled(), previous.value())
+                .anyMatch(value -> CountLevel.isStep(previous.counted(value), next.counted(value), tolerance));
     }
 
     /** Returns true if two neighbours differ, and all forks of either may have been unusual. */
@@ -155,7 +158,7 @@ final class CountSteps {
         CountLevel previous = scale.get(at - 1);
         CountLevel next = scale.get(at);
         return (previous.result().few() || next.result().few())
-                && (listed || (previous.result().jdk() == next.result().jdk() && !agree(at - 1, at + 1)))
+                && (listed || (next.result().isUnder(previous.result()) && !agree(at - 1, at + 1)))
                 && !(agree(at - ComparedForks.FEWEST, at) && agree(at, at + ComparedForks.FEWEST));
     }
 

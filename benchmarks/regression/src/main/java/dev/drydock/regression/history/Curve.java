@@ -12,6 +12,7 @@ import java.util.stream.Stream;
  * @param reference the oldest build, to which all levels are relative
  * @param points in the order of the file; those of a count begin with the reference
  * @param steps lasting changes of the level; each {@code at} is an index of a point. Those of a count are as measured there
+ * @param latest the last value; a count as measured, not scaled
  * @param doubts where the steps may be wrong or incomplete
  */
 public record Curve(
@@ -20,6 +21,7 @@ public record Curve(
         String reference,
         List<Point> points,
         List<Step> steps,
+        double latest,
         List<Doubt> doubts) {
     public static final String TIME = "time";
     public static final String TIME_OF = "time of ";
@@ -54,6 +56,7 @@ public record Curve(
                 reference,
                 points,
                 steps,
+                latest,
                 Stream.concat(Stream.of(first), doubts.stream()).toList());
     }
 

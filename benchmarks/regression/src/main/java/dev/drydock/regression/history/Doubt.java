@@ -18,9 +18,13 @@ public record Doubt(Reason reason, String build) {
         UNLINKED,
         /** The measurements suggest a change, but are too few or disagree. */
         UNCONFIRMED,
-        /** A count has left its level, but the build before was already on the way. */
+        /** A comparison with the previous build proves a change that is no step. */
+        UNLISTED,
+        /** The build before a step may have had a part of it, or all. */
         GRADUAL,
-        /** A build and the one before it were counted in different environments. */
+        /** Changes of time that are too small by themselves add up. */
+        CREEP,
+        /** A change coincides with one of the JDK, the flags or the machine. */
         ENVIRONMENT
     }
 }

@@ -1,46 +1,69 @@
 package dev.drydock.regression.history;
 
 import dev.drydock.stats.Steps.Step;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Function;
 import java.util.function.IntToDoubleFunction;
-import java.util.stream.Stream;
 
 /** Keeps a further regression from lowering the number of listed ones, whatever a search makes of it. */
 final class KeptSteps {
-    /** Each lasting rise costs one more search, the latest first. This many values allow for all rises in 600 results. */
-    private static final int MOST_SEARCHED = 200_000;
+    /** A step this many values before a lasting rise is final. The search after the rise begins twice as far back. */
+    private static final int FINAL = 100;
 
     private KeptSteps() {}
 
+    /** Finds the steps in a part of a series. */
+    interface Search {
+        /** Takes a part, and the index in the series at which it ends. */
+        List<Step> in(double[] part, int until);
+    }
+
     /**
-     * Returns the steps that a search finds. If it found other regressions before a lasting rise, and no fewer, those stay.
+     * Searches up to each lasting rise in turn, and then to the end. The regressions that one search found stay, unless
+     * the next finds more.
      *
      * @param bar what the values from an index on must exceed to be a rise
      */
-    static List<Step> of(double[] values, IntToDoubleFunction bar, Function<double[], List<Step>> search) {
-        return of(values, bar, search, MOST_SEARCHED);
-    }
-
-    private static List<Step> of(
-            double[] values, IntToDoubleFunction bar, Function<double[], List<Step>> search, int left) {
-        List<Step> steps = search.apply(values);
-        int rise = lastRise(values, bar);
-        if (rise == 0 || left <= 0) {
-            return steps;
+    static List<Step> of(double[] values, IntToDoubleFunction bar, Search search) {
+        List<Integer> ends = new ArrayList<>();
+        for (int end = values.length; end > 0; end = lastRise(values, end, bar)) {
+            ends.add(end);
         }
-        List<Step> earlier = of(Arrays.copyOf(values, rise), bar, search, left - rise);
-        return places(steps).containsAll(places(earlier)) || regressions(steps) > regressions(earlier)
-                ? steps
-                : Stream.concat(earlier.stream(), steps.stream().filter(step -> step.at() >= rise))
-                        .toList();
+        List<Step> steps = new ArrayList<>();
+        int settled = 0;
+        int rise = 0;
+        for (int end : ends.reversed()) {
+            while (settled < steps.size() && steps.get(settled).at() < rise - FINAL) {
+                settled++;
+            }
+            continueWith(steps.subList(settled, steps.size()), rise, near(values, rise, end, search));
+            rise = end;
+        }
+        return steps;
     }
 
-    /** Returns the last index from which all values exceed its bar; 0 if there is none. */
-    private static int lastRise(double[] values, IntToDoubleFunction bar) {
+    /** Returns the steps up to an end that are not final at a rise. */
+    private static List<Step> near(double[] values, int rise, int end, Search search) {
+        int from = Math.max(0, rise - 2 * FINAL);
+        return search.in(Arrays.copyOfRange(values, from, end), end).stream()
+                .map(step -> new Step(from + step.at(), step.before(), step.after()))
+                .filter(step -> step.at() >= rise - FINAL)
+                .toList();
+    }
+
+    private static void continueWith(List<Step> earlier, int rise, List<Step> found) {
+        boolean replaces = places(found).containsAll(places(earlier)) || regressions(found) > regressions(earlier);
+        if (replaces) {
+            earlier.clear();
+        }
+        found.stream().filter(step -> replaces || step.at() >= rise).forEach(earlier::add);
+    }
+
+    /** Returns the last index from which all values up to an end exceed its bar; 0 if there is none. */
+    private static int lastRise(double[] values, int end, IntToDoubleFunction bar) {
         double lowest = Double.POSITIVE_INFINITY;
-        for (int at = values.length - 1; at > 0; at--) {
+        for (int at = end - 1; at > 0; at--) {
             lowest = Math.min(lowest, values[at]);
             if (lowest > bar.applyAsDouble(at)) {
                 return at;

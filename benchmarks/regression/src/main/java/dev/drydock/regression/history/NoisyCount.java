@@ -42,7 +42,10 @@ final class NoisyCount {
         double[] lifted = Arrays.stream(values).map(value -> value + lift).toArray();
         List<Step> liftedFalls = plus(falls, lift);
         return Optional.of(plus(
-                KeptSteps.of(lifted, at -> lifted[at - 1] * (1 + tolerance), some -> search(some, liftedFalls)),
+                KeptSteps.of(
+                        lifted,
+                        at -> lifted[at - 1] * (1 + tolerance),
+                        (part, until) -> search(part, until, liftedFalls)),
                 -lift));
     }
 
@@ -59,10 +62,9 @@ final class NoisyCount {
                 && next.after() < next.before();
     }
 
-    /** Searches the first values of a count. Later falls say how noisy it is only if these have too few. */
-    private static List<Step> search(double[] values, List<Step> allFalls) {
-        List<Step> known =
-                allFalls.stream().filter(fall -> fall.at() < values.length).toList();
+    /** Searches a part of a count. Falls after its end say how noisy it is only if there are too few before. */
+    private static List<Step> search(double[] values, int until, List<Step> allFalls) {
+        List<Step> known = allFalls.stream().filter(fall -> fall.at() < until).toList();
         List<Step> falls = known.size() < FEWEST_FALLS ? allFalls : known;
         double size = JUMP * median(falls, fall -> fall.before() - fall.after());
         double share = JUMP * median(falls, fall -> -fall.change());

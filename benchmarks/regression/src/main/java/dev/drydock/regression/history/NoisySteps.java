@@ -31,7 +31,7 @@ final class NoisySteps {
         return KeptSteps.of(
                 values,
                 at -> Math.min(values[at - 1], firm[at - 1]) * (1 + margin),
-                some -> withoutExcursions(some, margin));
+                (part, _) -> withoutExcursions(part, margin));
     }
 
     /** Leaves out {@link Excursions}, unless that loses a slowdown. */

@@ -246,9 +246,13 @@ public final class ResultJson {
         return change.pairs().stream().map(ResultJson::rounded).toList();
     }
 
-    /** Rounds to a millionth, which is far below the accuracy of a measurement. */
+    /** Rounds far below the accuracy of a measurement: to a millionth, or to six digits of a far shorter time. */
     private static double rounded(double share) {
-        return Math.rint(share * 1e6) / 1e6;
+        double scale = 1e6;
+        while (scale < 1e15 && (1 + share) * scale < 1e5) {
+            scale *= 10;
+        }
+        return Math.rint(share * scale) / scale;
     }
 
     /**

@@ -6,6 +6,8 @@ import dev.drydock.regression.ComparedBenchmark.Change;
 import dev.drydock.regression.decision.Series;
 import dev.drydock.regression.history.Curve.Point;
 import dev.drydock.regression.history.Doubt.Reason;
+import dev.drydock.regression.history.TimeDoubts.Baseline;
+import dev.drydock.regression.history.TimeDoubts.Result;
 import dev.drydock.stats.Samples;
 import dev.drydock.stats.StepFit;
 import dev.drydock.stats.Steps;
@@ -25,7 +27,7 @@ import java.util.stream.Collectors;
  * Converts the times of a benchmark to a common scale. An older build that was not measured itself starts a new scale,
  * unless a result without a time links it to one. That scale then goes on from its latest level, and is unsettled.
  *
- * <p>Each pair of builds has one time: its last clear result, or else its last, in the place of its first. A build's
+ * <p>Each comparison has one time: its last clear result, or else its last, in the place of its first. A build's
  * level is that of its baseline times the measured change, unless that is small, and noise could add up in a chain. A result
  * that cannot tell its build from the previous one is doubtful, and the search for steps believes the last clear one
  * instead, unless {@link Steps#SHORTEST} results in a row support it.
@@ -34,7 +36,13 @@ final class TimeLevels implements Levels {
     private final Benchmark benchmark;
     private final Map<String, Level> levels = new HashMap<>();
     private final Map<String, List<Level>> scales = new LinkedHashMap<>();
-    private final Map<List<String>, Optional<Timed>> times = new LinkedHashMap<>();
+    private final Map<Comparison, Optional<Timed>> times = new LinkedHashMap<>();
+
+    /** The results behind the levels of each scale. */
+    private final Map<String, List<Result>> results = new HashMap<>();
+
+    /** For each build, the share by which its level may be wrong. */
+    private final Map<String, Double> reaches = new HashMap<>();
 
     /** The ratios of each baseline's results so far. */
     private final Map<String, List<Double>> ratios = new HashMap<>();
@@ -42,8 +50,8 @@ final class TimeLevels implements Levels {
     /** For each build without a time, the build whose level it is assumed to have. */
     private final Map<String, String> standIns = new HashMap<>();
 
-    /** The builds whose change of time is unknown. */
-    private final Set<String> untimed = new LinkedHashSet<>();
+    /** Those that concern every scale. */
+    private final Set<Doubt> doubts = new LinkedHashSet<>();
 
     /** For each scale, the first baseline that is drawn with a doubtful change which the search leaves out. */
     private final Map<String, String> unclear = new HashMap<>();
@@ -65,10 +73,23 @@ final class TimeLevels implements Levels {
         }
     }
 
-    private record Timed(String at, Change time) {
+    /**
+     * @param environment the machine, JDK and flags
+     * @param contested whether it has replaced a result from another environment that contradicts it
+     */
+    private record Timed(String at, String environment, Change time, boolean contested) {
         Timed then(Timed next) {
-            boolean worse = next.time.verdict() == BuildVerdict.UNCLEAR && time.verdict() != BuildVerdict.UNCLEAR;
-            return worse ? this : new Timed(at, next.time);
+            boolean clear = time.verdict() != BuildVerdict.UNCLEAR;
+            if (clear && next.time.verdict() == BuildVerdict.UNCLEAR) {
+                return this;
+            }
+            double gap = Math.max(next.time.low() - time.high(), time.low() - next.time.high());
+            boolean contradicts = clear && gap > 0 && Math.abs(next.time.value() - time.value()) > time.margin();
+            return new Timed(
+                    at,
+                    next.environment,
+                    next.time,
+                    contested || (contradicts && !environment.equals(next.environment)));
         }
     }
 
@@ -76,25 +97,25 @@ final class TimeLevels implements Levels {
         this.benchmark = benchmark;
     }
 
-    /** Creates levels that begin with results without a time, each given by its older and its newer build. */
-    static TimeLevels after(List<List<String>> earlier, Benchmark benchmark) {
+    /** Creates levels that begin with results without a time. */
+    static TimeLevels after(List<Comparison> earlier, Benchmark benchmark) {
         TimeLevels levels = new TimeLevels(benchmark);
-        earlier.forEach(builds -> levels.addUntimed(builds.getFirst(), builds.getLast()));
+        earlier.forEach(levels::addUntimed);
         return levels;
     }
 
-    /** Adds a change of time. */
-    void add(String oldBuild, String newBuild, String at, Change time) {
-        Timed next = new Timed(at, time);
+    /** Adds a change of time that was measured in an environment. */
+    void add(Comparison comparison, String at, String environment, Change time) {
+        Timed next = new Timed(at, environment, time, false);
         times.merge(
-                List.of(oldBuild, newBuild),
+                comparison,
                 Optional.of(next),
                 (was, now) -> was.map(first -> first.then(next)).or(() -> now));
     }
 
     /** Adds a result that has no time. */
-    void addUntimed(String oldBuild, String newBuild) {
-        times.putIfAbsent(List.of(oldBuild, newBuild), Optional.empty());
+    void addUntimed(Comparison comparison) {
+        times.putIfAbsent(comparison, Optional.empty());
     }
 
     private void link(String oldBuild, String newBuild) {
@@ -113,7 +134,7 @@ final class TimeLevels implements Levels {
         String baseline = orStandIn(oldBuild);
         Level old = levels.computeIfAbsent(baseline, build -> Level.of(build, new Point(build, "", 1)));
         if (!baseline.equals(oldBuild)) {
-            untimed.add(oldBuild);
+            doubts.add(new Doubt(Reason.MISSING, oldBuild));
         }
         List<Level> scale = scales.getOrDefault(old.reference, List.of(old));
         old = old.doubtful ? settle(old, scale, margin) : old;
@@ -135,8 +156,20 @@ final class TimeLevels implements Levels {
         siblings.add(ratio);
         double kept = decided || (large && !noise) ? ratio : supported(siblings, time);
         double firm = doubtful ? previous : old.firm * kept;
+        boolean direct = scales.containsKey(old.reference)
+                && scale.getLast().point.build().equals(oldBuild);
+        // A chain's levels leave its noise out, so that noise is no evidence of one either.
+        double searched = old.firm * (direct && !doubtful ? kept : ratio);
         Point point = new Point(newBuild, result.at, old.drawn * ratio);
-        add(new Level(old.reference, point, old.firm * ratio, old.drawn * kept, firm, doubtful));
+        add(new Level(old.reference, point, searched, old.drawn * kept, firm, doubtful));
+        Baseline from = new Baseline(baseline, old.firm, reaches.getOrDefault(baseline, 0.0));
+        Result placed = new Result(newBuild, time, result.environment, from, direct, decided, kept == 1);
+        results.computeIfAbsent(old.reference, _ -> new ArrayList<>()).add(placed);
+        // Other levels rest on several results, or on none.
+        reaches.put(newBuild, kept == ratio && !doubtful ? placed.reach() : 0);
+        if (result.contested) {
+            doubts.add(new Doubt(Reason.ENVIRONMENT, newBuild));
+        }
     }
 
     /** "No difference" can be a proven change above this margin, if it was saved with a wider one. */
@@ -196,13 +229,15 @@ final class TimeLevels implements Levels {
         return values;
     }
 
-    /** Moves each step back over the doubtful results that are nearer to its new level. */
-    private static List<Step> blamed(List<Step> steps, List<Level> scale) {
+    /** Moves each step back over the doubtful results that are nearer to its new level, unless its own result proves it. */
+    private static List<Step> blamed(List<Step> steps, List<Level> scale, List<Result> results) {
         List<Step> moved = new ArrayList<>();
         for (Step step : steps) {
             int earliest = moved.isEmpty() ? 1 : moved.getLast().at() + 1;
             int at = step.at();
-            while (at > earliest && scale.get(at - 1).suggests(step)) {
+            while (at > earliest
+                    && !results.get(at).provesStep()
+                    && scale.get(at - 1).suggests(step)) {
                 at--;
             }
             moved.add(new Step(at, step.before(), step.after()));
@@ -221,11 +256,11 @@ final class TimeLevels implements Levels {
     public List<Curve> curves(String quantity, double scoreMargin) {
         double margin = Series.marginOf(quantity, scoreMargin);
         times.forEach((builds, result) -> result.ifPresentOrElse(
-                timed -> place(builds.getFirst(), builds.getLast(), timed, margin),
-                () -> link(builds.getFirst(), builds.getLast())));
+                timed -> place(builds.oldBuild(), builds.newBuild(), timed, margin),
+                () -> link(builds.oldBuild(), builds.newBuild())));
         times.forEach((builds, result) -> {
             if (result.isEmpty() && !isOnOneScale(builds)) {
-                untimed.add(builds.getLast());
+                doubts.add(new Doubt(Reason.MISSING, builds.newBuild()));
             }
         });
         return scales.values().stream()
@@ -233,30 +268,33 @@ final class TimeLevels implements Levels {
                 .toList();
     }
 
-    private boolean isOnOneScale(List<String> builds) {
-        return levels.keySet().containsAll(builds)
-                && levels.get(builds.getFirst()).reference.equals(levels.get(builds.getLast()).reference);
+    private boolean isOnOneScale(Comparison builds) {
+        return levels.containsKey(builds.oldBuild())
+                && levels.containsKey(builds.newBuild())
+                && levels.get(builds.oldBuild()).reference.equals(levels.get(builds.newBuild()).reference);
     }
 
     private Curve curve(String quantity, List<Level> scale, double margin) {
+        String reference = scale.getFirst().reference;
         double[] firm = scale.stream().mapToDouble(Level::firm).toArray();
-        List<Step> steps = blamed(NoisySteps.ofTimes(searched(scale), firm, margin), scale);
-        List<Doubt> doubts = new ArrayList<>();
-        untimed.forEach(build -> doubts.add(new Doubt(Reason.MISSING, build)));
-        if (unclear.containsKey(scale.getFirst().reference)) {
-            doubts.add(new Doubt(Reason.UNCONFIRMED, unclear.get(scale.getFirst().reference)));
+        List<Step> steps = blamed(NoisySteps.ofTimes(searched(scale), firm, margin), scale, results.get(reference));
+        List<Doubt> own = new ArrayList<>(doubts);
+        own.addAll(TimeDoubts.of(results.get(reference), steps, margin));
+        if (unclear.containsKey(reference)) {
+            own.add(new Doubt(Reason.UNCONFIRMED, unclear.get(reference)));
         }
         // Doubtful results make no step, but they can contradict one.
         double[] values = scale.stream().mapToDouble(Level::searched).toArray();
         if (!StepFit.explains(steps, values, margin)) {
-            doubts.add(new Doubt(Reason.TOO_FEW, ""));
+            own.add(new Doubt(Reason.TOO_FEW, ""));
         }
         return new Curve(
                 benchmark,
                 quantity,
-                scale.getFirst().reference,
+                reference,
                 scale.stream().map(Level::point).toList(),
                 steps,
-                doubts);
+                scale.getLast().point.value(),
+                own);
     }
 }

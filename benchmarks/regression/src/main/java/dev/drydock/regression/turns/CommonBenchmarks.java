@@ -31,7 +31,8 @@ record CommonBenchmarks(List<Benchmark> benchmarks, List<Benchmark> unmatched, L
         for (FoundBenchmarks side : sides) {
             List<String> own = side.entries().keySet().stream()
                     .filter(benchmark -> !common.contains(benchmark))
-                    .map(CommonBenchmarks::label)
+                    .map(benchmark ->
+                            label(benchmark) + (hasOtherMode(sides, benchmark) ? " in mode " + benchmark.mode() : ""))
                     .toList();
             if (!own.isEmpty()) {
                 notes.add("only in " + side.side().name() + ": " + some(own));
@@ -46,6 +47,13 @@ record CommonBenchmarks(List<Benchmark> benchmarks, List<Benchmark> unmatched, L
                 .distinct()
                 .toList();
         return new CommonBenchmarks(List.copyOf(common), unmatched, notes);
+    }
+
+    private static boolean hasOtherMode(List<FoundBenchmarks> sides, Benchmark benchmark) {
+        return sides.stream()
+                .flatMap(side -> side.entries().keySet().stream())
+                .anyMatch(other ->
+                        other.name().equals(benchmark.name()) && !other.mode().equals(benchmark.mode()));
     }
 
     /** Lists the first few of some names. */

@@ -288,7 +288,7 @@ class GeneratedHistoryTest {
     private static long slowdowns(List<Change> times, boolean chain) {
         TimeLevels levels = new TimeLevels(new Benchmark("A.a", "avgt", new TreeMap<>()));
         for (int i = 0; i < times.size(); i++) {
-            levels.add("c" + (chain ? i : 0), "c" + (i + 1), "", times.get(i));
+            levels.add(new Comparison("c" + (chain ? i : 0), "c" + (i + 1), 0), "", "", times.get(i));
         }
         return levels.curves(Curve.TIME, MARGIN).stream()
                 .flatMap(curve -> curve.steps().stream())
@@ -759,10 +759,13 @@ class GeneratedHistoryTest {
     @Test
     void aSmallSlowdownAfterNoiseInAChainKeepsARegression() throws IOException {
         double[] percent = {-.2, -.2, -.2, -.8, -.4, 0, -1, .5, 9.9, -.3, .4, .7, -10.5, 10.8, -10.6, .6, .7, 3.5};
+        long listed = 0;
         for (double each : percent) {
+            listed = lines.isEmpty() ? 0 : KeptSteps.regressions(curve().steps());
             lines.add(line(lines.size(), lines.size() + 1, verdict(each / 100), each / 100, 0.01, 6));
         }
 
-        assertThat(KeptSteps.regressions(curve().steps())).isPositive();
+        assertThat(KeptSteps.regressions(curve().steps())).isGreaterThanOrEqualTo(listed);
+        assertThat(curve().doubts()).map(Doubt::build).contains("9", "14", "18");
     }
 }

@@ -1,5 +1,6 @@
 package dev.drydock.regression.history;
 
+import dev.drydock.regression.ComparedBenchmark.Conditions;
 import dev.drydock.regression.ComparedBenchmark.Count;
 import dev.drydock.regression.history.CountLevel.Counted;
 import dev.drydock.regression.history.CountLevel.Environment;
@@ -17,7 +18,15 @@ final class PlainCounts {
                     int old = Math.max(0, at - 1);
                     double margin = tolerance.applyAsDouble(at);
                     Counted result = new Counted(
-                            "c" + old, "c" + at, "", 25, new Count(counts[old], counts[at]), margin, margin, false);
+                            "c" + old,
+                            "c" + at,
+                            "",
+                            new Conditions("", 25),
+                            new Count(counts[old], counts[at]),
+                            margin,
+                            margin,
+                            false,
+                            true);
                     return new CountLevel(
                             new Point("c" + at, "", counts[at]),
                             result,

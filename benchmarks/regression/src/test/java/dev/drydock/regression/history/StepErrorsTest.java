@@ -86,8 +86,8 @@ class StepErrorsTest {
                     : Math.abs(change) + 1.96 * error <= MARGIN ? BuildVerdict.NO_DIFFERENCE : BuildVerdict.UNCLEAR;
             List<Double> pairs = Collections.nCopies(6, change);
             levels.add(
-                    "v1",
-                    "c" + i,
+                    new Comparison("v1", "c" + i, 0),
+                    "",
                     "",
                     new Change(verdict, "cpu", change, change - reach, change + reach, 0.99, MARGIN, pairs, 0));
         }
@@ -200,6 +200,26 @@ class StepErrorsTest {
             listed = now;
             times.add(1.04 * times.getLast());
         }
+    }
+
+    /** A search of the whole history would not find all of its first regressions. */
+    @Test
+    void noLengthOfAHistoryLosesARegression() {
+        List<Double> times = new ArrayList<>(List.of(
+                1.2024, 1.2147, 1.2076, 1.2051, 1.2122, 1.201, 1.1946, 1.2319, 1.2424, 1.2691, 1.2482, 1.2523, 1.3209,
+                1.3226, 1.2978, 1.4024));
+        times.addAll(Collections.nCopies(5_000, times.getLast()));
+        long first = regressions(times);
+        for (int rises = 0; rises < 60; rises++) {
+            times.addAll(Collections.nCopies(8, 1.04 * times.getLast()));
+        }
+
+        assertThat(regressions(times)).isEqualTo(first + 60);
+    }
+
+    private static long regressions(List<Double> times) {
+        return KeptSteps.regressions(
+                PlainTimes.steps(times.stream().mapToDouble(each -> each).toArray(), MARGIN));
     }
 
     @Test

@@ -35,6 +35,8 @@ class TrueCountsTest {
         OTHER_JDK,
         /** The same, for a reason that results do not show. */
         OTHER_MACHINE,
+        /** An object is no longer optimized away with other flags, in builds that have the larger kind. */
+        OTHER_FLAGS,
         MEANS,
         UNCONFIRMED,
         ONE_PAIR,
@@ -174,11 +176,16 @@ class TrueCountsTest {
         Drawn(int seed) {
             random = new SplittableRandom(seed);
             Arrays.stream(Trouble.values()).filter(_ -> random.nextInt(4) == 0).forEach(troubles::add);
-            boolean moves = troubles.contains(Trouble.OTHER_JDK) || troubles.contains(Trouble.OTHER_MACHINE);
+            boolean moves = Stream.of(Trouble.OTHER_JDK, Trouble.OTHER_MACHINE, Trouble.OTHER_FLAGS)
+                    .anyMatch(troubles::contains);
             moved = moves ? random.nextInt(2, BUILDS) : Integer.MAX_VALUE;
             // An environment that does not show in a baseline's count cannot be noticed, so all sizes move one way.
             int way = random.nextBoolean() ? 8 : -8;
             sizes = new int[][] {{24, 128}, {24 + way * random.nextInt(1, 3), 128 + way * random.nextInt(3, 10)}};
+            if (troubles.contains(Trouble.OTHER_FLAGS)) {
+                sizes[0][1] = 0;
+                sizes[1][0] = sizes[0][0];
+            }
             objects[0] = new int[] {random.nextInt(troubles.contains(Trouble.OTHER_MACHINE) ? 1 : 0, 4), 0};
             for (int build = 1; build <= BUILDS; build++) {
                 objects[build] = objects[build - 1].clone();
@@ -206,7 +213,7 @@ class TrueCountsTest {
         void addRegression() {
             int last = Integer.parseInt(measured.getLast().substring(1));
             int old = baselines[BUILDS] == 0 ? 0 : last;
-            troubles.retainAll(Set.of(Trouble.OTHER_JDK));
+            troubles.retainAll(Set.of(Trouble.OTHER_JDK, Trouble.OTHER_FLAGS));
             objects[BUILDS + 1] = new int[] {1_000_000, 1_000_000};
             baselines[BUILDS + 1] = old;
             lines.add(measure(BUILDS + 1));
@@ -244,7 +251,8 @@ class TrueCountsTest {
             return line(
                     "c" + baselines[build],
                     "c" + build,
-                    build > 1 && has(Trouble.NO_COUNT) ? "" : keys,
+                    (build > 1 && has(Trouble.NO_COUNT) ? "" : keys)
+                            + (build >= moved && troubles.contains(Trouble.OTHER_FLAGS) ? "\"flags\":\"-Xint\"," : ""),
                     build >= moved && troubles.contains(Trouble.OTHER_JDK) ? 25 : 21);
         }
     }

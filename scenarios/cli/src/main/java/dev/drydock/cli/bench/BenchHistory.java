@@ -51,10 +51,10 @@ record BenchHistory(Path file, List<String> patterns, double margin, boolean jso
         if (json) {
             out.print(BenchHistoryJson.of(history));
             curves.courses().stream()
-                    .filter(BenchHistoryCurves.Course::hasTooFew)
+                    .filter(course -> course.hasTooFew() || course.hasShortTimes())
                     .forEach(course -> {
                         err.println("warning: " + course.label() + " has too few results to show every step");
-                        BenchHistoryWords.doubts(course.curves()).forEach(doubt -> err.println("    " + doubt));
+                        BenchHistoryWords.doubts(course).forEach(doubt -> err.println("    " + doubt));
                     });
         } else {
             Screen screen = new Screen(style);

@@ -49,7 +49,14 @@ final class BenchHistoryCurves {
                             .flatMap(curve -> curve.doubts().stream())
                             .anyMatch(doubt -> doubt.reason() == Reason.TOO_FEW)
                     || !main().isTime()
-                    || (!hasSteps() && main().points().size() < 2 * Steps.SHORTEST);
+                    || (!hasSteps() && hasShortTimes());
+        }
+
+        /** Returns true if it has times, but not enough for any step. */
+        boolean hasShortTimes() {
+            return main().isTime()
+                    && main().steps().isEmpty()
+                    && main().points().size() < 2 * Steps.SHORTEST;
         }
 
         /** Returns true if its steps may be wrong or incomplete. */
@@ -110,7 +117,7 @@ final class BenchHistoryCurves {
 
     private static List<String> doubts(Course course) {
         return Stream.concat(
-                        BenchHistoryWords.doubts(course.curves).stream(),
+                        BenchHistoryWords.doubts(course).stream(),
                         course.needsMoreTimes() ? Stream.of(BenchHistoryWords.MORE_TIMES) : Stream.empty())
                 .toList();
     }
@@ -124,6 +131,7 @@ final class BenchHistoryCurves {
                         .toList(),
                 curve.steps().stream()
                         .map(step -> new Trends.Step(step.at(), BenchHistoryWords.of(curve, step)))
-                        .toList());
+                        .toList(),
+                curve.latest());
     }
 }

@@ -10,6 +10,7 @@ import dev.drydock.report.block.Screen;
 import dev.drydock.report.block.Screen.Need;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.stats.Steps.Step;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -24,7 +25,7 @@ record BenchHistoryText(BenchHistoryCurves history, TextStyle style, boolean wra
     private static final int MAX_CURVE_LENGTH = 48;
     private static final int SHORTEST_CURVE = 24;
 
-    /** Adds the history; a short screen begins with the benchmarks that have steps. */
+    /** Adds the history; a short screen begins with the benchmarks that have steps, then those that may. */
     void describe(Screen screen) {
         List<String> stepped = history.courses().stream()
                 .filter(BenchHistoryCurves.Course::hasSteps)
@@ -32,14 +33,19 @@ record BenchHistoryText(BenchHistoryCurves history, TextStyle style, boolean wra
                 .toList();
         List<String> flat = history.courses().stream()
                 .filter(course -> !course.hasSteps())
+                .sorted(Comparator.comparing(course -> !course.hasTooFew()))
                 .map(this::lines)
                 .toList();
+        long few = history.courses().stream()
+                .filter(BenchHistoryCurves.Course::hasTooFew)
+                .count();
         screen.add(Need.ESSENTIAL, heading())
                 .shortly(Listing.lines(
                         heading() + "; "
                                 + (stepped.isEmpty()
-                                        ? "no step found."
-                                        : CountText.of(stepped.size(), "has", "have") + " a step."),
+                                        ? "no step found"
+                                        : CountText.of(stepped.size(), "has", "have") + " a step")
+                                + (few == 0 ? "." : "; " + CountText.of(few, "has", "have") + " too few results."),
                         style))
                 .last();
         Listing.of(
@@ -94,7 +100,7 @@ record BenchHistoryText(BenchHistoryCurves history, TextStyle style, boolean wra
                     .forEach(step ->
                             text.append(INDENT).append(sentence(each, step)).append('\n'));
         }
-        BenchHistoryWords.doubts(course.curves())
+        BenchHistoryWords.doubts(course)
                 .forEach(doubt -> text.append(INDENT).append(wrapped(doubt)).append('\n'));
         return text.toString();
     }

@@ -53,14 +53,19 @@ final class BenchHistoryWords {
     }
 
     /** Says where the steps of a benchmark are uncertain, and why. {@link #MORE_TIMES} covers too few times. */
-    static List<String> doubts(List<Curve> curves) {
+    static List<String> doubts(BenchHistoryCurves.Course course) {
         Map<String, Map<Reason, Set<String>>> builds = new LinkedHashMap<>();
-        curves.forEach(curve -> curve.doubts().stream()
-                .filter(doubt -> doubt.reason() != Reason.TOO_FEW)
-                .forEach(doubt -> builds.computeIfAbsent(curve.quantity(), _ -> new EnumMap<>(Reason.class))
-                        .computeIfAbsent(doubt.reason(), _ -> new LinkedHashSet<>())
-                        .add(doubt.build())));
+        course.curves()
+                .forEach(curve -> curve.doubts().stream()
+                        .filter(doubt -> doubt.reason() != Reason.TOO_FEW)
+                        .forEach(doubt -> builds.computeIfAbsent(curve.quantity(), _ -> new EnumMap<>(Reason.class))
+                                .computeIfAbsent(doubt.reason(), _ -> new LinkedHashSet<>())
+                                .add(doubt.build())));
         List<String> sentences = new ArrayList<>();
+        if (course.hasShortTimes() && !course.needsMoreTimes()) {
+            // The steps of its counts need no more results, so it has no mark.
+            sentences.add("time not checked: a step needs " + Steps.SHORTEST + " results on each side");
+        }
         builds.forEach((quantity, reasons) -> reasons.forEach((reason, at) -> sentences.add(Visible.of(quantity
                 + " uncertain" + (reason == Reason.NOISY ? "" : " at " + ListText.some(at, NAMED_BUILDS)) + ": "
                 + why(reason)))));
@@ -75,7 +80,9 @@ final class BenchHistoryWords {
             case UNLINKED -> "no earlier result has its baseline";
             case UNCONFIRMED -> "the measurements are inconclusive";
             case GRADUAL -> "the change may have begun earlier";
-            case ENVIRONMENT -> "the JDK or the baseline's count changed too";
+            case UNLISTED -> "a measured change has too few results for a step";
+            case CREEP -> "small changes have added up to more than the margin";
+            case ENVIRONMENT -> "the JDK, flags or machine may explain a change";
         };
     }
 

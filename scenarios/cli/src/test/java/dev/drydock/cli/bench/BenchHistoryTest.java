@@ -209,6 +209,30 @@ public class BenchHistoryTest {
     }
 
     @Test
+    void aStepOfACountSaysNothingAboutShortTimes() throws Exception {
+        Files.write(file, List.of(line("A.a", 0, 0, 216), line("A.a", 1, 0, 240)));
+
+        print(List.of(), false);
+        print(List.of(), true);
+
+        assertThat(List.of(out.toString(), err.toString(), Files.readString(folder.resolve("results.html"))))
+                .allMatch(text -> text.contains("time not checked"));
+    }
+
+    @Test
+    void thePageGivesASteadyCountAsLastMeasured() throws Exception {
+        List<String> lines = new ArrayList<>();
+        for (int i = 0; i < 12; i++) {
+            lines.add(line("A.a", i, 0, 216).replace("216.0", i < 6 ? "216" : "184"));
+        }
+        Files.write(file, lines);
+
+        print(List.of(), false);
+
+        assertThat(folder.resolve("results.html")).content().contains("per operation: 184, no step");
+    }
+
+    @Test
     void flatCurvesAreFlat() {
         assertThat(BenchHistoryCurve.of(new double[] {1, 1.01, 0.99, 1}, 10, "▁▂▃▄▅▆▇█"))
                 .isEqualTo("▅▅▅▅");

@@ -1,0 +1,138 @@
+package dev.drydock.regression.history;
+
+import dev.drydock.regression.ComparedBenchmark.Change;
+import dev.drydock.regression.history.Doubt.Reason;
+import dev.drydock.stats.Steps;
+import dev.drydock.stats.Steps.Step;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.commons.math3.util.FastMath;
+
+/** Checks the steps of a time against what each result knows by itself. A search sees only their values. */
+final class TimeDoubts {
+    /** Small changes are added up over at most this many results in a row. */
+    private static final int LONGEST_CREEP = 50;
+
+    /** Their sum must exceed its interval by this factor, because every run of results is tried. */
+    private static final double BEYOND_CHANCE = 1.5;
+
+    /** The search allows for the noise that results share. An interval this many times the narrowest nearby has more. */
+    private static final double VAGUE = 1.5;
+
+    private TimeDoubts() {}
+
+    /**
+     * The older build of a result.
+     *
+     * @param reach the share by which its level may be wrong, because it rests on one result
+     */
+    record Baseline(String build, double level, double reach) {}
+
+    /**
+     * A result on a scale.
+     *
+     * @param environment its machine, JDK and flags
+     * @param baseline its older build
+     * @param direct whether that is the build of the previous result
+     * @param decided whether it proves that its builds differ
+     * @param dropped whether later results take its change for noise
+     */
+    record Result(
+            String build,
+            Change time,
+            String environment,
+            Baseline baseline,
+            boolean direct,
+            boolean decided,
+            boolean dropped) {
+        /** Returns true if it proves a change at this very build. */
+        boolean provesStep() {
+            return direct && decided;
+        }
+
+        /** Returns half of its interval, as a share of its time. */
+        double reach() {
+            return time.pairs().size() == 1
+                    ? Double.POSITIVE_INFINITY
+                    : (time.high() - time.low()) / 2 / (1 + time.value());
+        }
+
+        /** Returns true if it is vague, and a level is within its interval. */
+        private boolean mayBeAt(double level, double narrowest) {
+            double change = level / baseline.level - 1;
+            return (direct || reach() >= VAGUE * narrowest)
+                    && (time.pairs().size() == 1 || (time.low() <= change && change <= time.high()));
+        }
+    }
+
+    static List<Doubt> of(List<Result> results, List<Step> steps, double margin) {
+        Map<Integer, Step> listed = steps.stream().collect(Collectors.toMap(Step::at, Function.identity()));
+        List<Doubt> doubts = new ArrayList<>();
+        int creepsFrom = 0;
+        for (int at = 1; at < results.size(); at++) {
+            Result result = results.get(at);
+            Step step = listed.get(at);
+            if (result.provesStep()) {
+                double change = result.time.value();
+                if (step == null ? Math.abs(change) > margin : step.change() * change < 0) {
+                    doubts.add(new Doubt(Reason.UNLISTED, result.build));
+                }
+            } else if (step != null) {
+                about(step, results).ifPresent(doubts::add);
+            }
+            if (creeps(results.subList(Math.max(creepsFrom, at + 1 - LONGEST_CREEP), at + 1), margin)) {
+                doubts.add(new Doubt(Reason.CREEP, result.build));
+                creepsFrom = at + 1;
+            }
+        }
+        return doubts;
+    }
+
+    /** Checks a step that no comparison of its two builds proves. */
+    private static Optional<Doubt> about(Step step, List<Result> results) {
+        Result first = results.get(step.at());
+        List<Result> before = results.subList(Math.max(0, step.at() - Steps.SHORTEST), step.at());
+        List<Result> after = results.subList(step.at(), Math.min(results.size(), step.at() + Steps.SHORTEST));
+        if (!first.direct && Collections.disjoint(environments(before), environments(after))) {
+            return Optional.of(new Doubt(Reason.ENVIRONMENT, first.build));
+        }
+        List<Result> near = Stream.concat(before.stream(), after.stream()).toList();
+        double narrowest = near.stream().mapToDouble(Result::reach).min().orElseThrow();
+        List<Baseline> baselines = near.stream().map(Result::baseline).toList();
+        boolean relinked = baselines.stream().map(Baseline::build).distinct().count() > 1
+                && baselines.stream().anyMatch(baseline -> baseline.reach >= Math.abs(step.change()));
+        if (relinked || first.mayBeAt(step.before(), narrowest)) {
+            return Optional.of(new Doubt(Reason.UNCONFIRMED, first.build));
+        }
+        return !first.direct && before.getLast().mayBeAt(step.after(), narrowest)
+                ? Optional.of(new Doubt(Reason.GRADUAL, first.build))
+                : Optional.empty();
+    }
+
+    private static List<String> environments(List<Result> results) {
+        return results.stream().map(Result::environment).toList();
+    }
+
+    /** Returns true if the changes that a chain has dropped at its end add up to a real one. */
+    private static boolean creeps(List<Result> results, double margin) {
+        double sum = 0;
+        double squares = 0;
+        for (Result result : results.reversed()) {
+            Change time = result.time;
+            if (result.direct && result.dropped && time.pairs().size() != 1) {
+                sum += FastMath.log1p(time.value());
+                squares += result.reach() * result.reach();
+            }
+            if (Math.abs(sum) > Math.max(FastMath.log1p(margin), BEYOND_CHANCE * Math.sqrt(squares))) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

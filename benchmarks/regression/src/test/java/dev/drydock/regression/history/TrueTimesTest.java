@@ -1,0 +1,207 @@
+package dev.drydock.regression.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drydock.regression.history.Doubt.Reason;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Times whose results have intervals, verdicts and environments. A history must not contradict any of them in silence. */
+class TrueTimesTest {
+    private static final double MARGIN = 0.03;
+    private static final int HISTORIES = Integer.getInteger("histories", 200);
+    private static final String USUAL = "\"machine\":\"EPYC, JDK 25\"";
+
+    @TempDir
+    private Path folder;
+
+    private final List<String> lines = new ArrayList<>();
+
+    /** Changes are near the margin, at any distance from each other, and beside unclear results. */
+    @Test
+    void aChainListsOrNamesEveryProvenChangeAndBlamesNoOtherBuild() throws IOException {
+        int listed = 0;
+        for (int seed = 0; seed < HISTORIES; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            lines.clear();
+            List<String> proven = new ArrayList<>();
+            for (int build = 1; build <= 30; build++) {
+                boolean changes = build > 1 && random.nextInt(12) == 0;
+                double size = random.nextDouble(0.035, 0.06) * (random.nextInt(4) == 0 ? -1 : 1);
+                boolean vague = !changes && random.nextInt(8) == 0;
+                double change = changes ? size : random.nextDouble(-1, 1) * (vague ? 0.04 : 0.015);
+                add("c" + (build - 1), "c" + build, change, vague ? 0.05 : 0.015, 6, USUAL);
+                if (changes) {
+                    proven.add("c" + build);
+                }
+            }
+
+            Curve curve = curve();
+            assertThat(Stream.concat(blamed(curve), named(curve)))
+                    .as("seed %d", seed)
+                    .containsAll(proven);
+            assertThat(blamed(curve).filter(build -> named(curve).noneMatch(build::equals)))
+                    .as("seed %d", seed)
+                    .isSubsetOf(proven);
+            listed += curve.steps().size();
+        }
+        assertThat(listed).isGreaterThan(HISTORIES);
+    }
+
+    /** The result just before or just after a step has one pair, or a wide interval. */
+    @Test
+    void aVagueResultDecidesNoBuild() throws IOException {
+        for (int seed = 0; seed < HISTORIES; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            lines.clear();
+            for (int build = 1; build <= 18; build++) {
+                boolean vague = build == 8 + seed % 2;
+                double change = (build < 9 ? 0 : 0.1) + random.nextDouble(-1, 1) * (vague ? 0.12 : 0.005);
+                add("v1", "c" + build, change, vague ? 0.25 : 0.01, vague && seed % 4 < 2 ? 1 : 6, USUAL);
+            }
+
+            Curve curve = curve();
+            assertThat(curve.unsettled() || blamed(curve).toList().equals(List.of("c9")))
+                    .as("seed %d", seed)
+                    .isTrue();
+        }
+    }
+
+    /** All builds are much slower than the first release. The level of the second rests on one noisy result. */
+    @Test
+    void aNewBaselineRarelyMakesAFirmStep() throws IOException {
+        int wrong = 0;
+        for (int seed = 0; seed < HISTORIES; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            lines.clear();
+            int moves = 13 + seed % 4;
+            for (int build = 1; build <= 30; build++) {
+                double level = build < moves ? 1.5 : 1;
+                double noise = build < moves ? 0.015 : 0.005;
+                double change = level * (1 + noise * random.nextGaussian()) - 1;
+                add(build < moves ? "v1" : "c12", "c" + build, change, 3 * noise * level, 6, USUAL);
+            }
+
+            Curve curve = curve();
+            wrong += curve.unsettled() || curve.steps().isEmpty() ? 0 : 1;
+        }
+        assertThat(wrong).isLessThanOrEqualTo(HISTORIES / 200);
+    }
+
+    /** Only a comparison with the previous build measures both sides of a step in one environment. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"\"machine\":\"EPYC, JDK 26\"", "\"machine\":\"Xeon, JDK 25\"", USUAL + ",\"flags\":\"-t 4\""})
+    void aStepWhereTheEnvironmentChangesIsInDoubt(String other) throws IOException {
+        for (boolean chain : List.of(false, true)) {
+            for (int moves : List.of(4, 9, 14)) {
+                lines.clear();
+                for (int build = 1; build <= 18; build++) {
+                    double change = (chain ? build == 9 : build >= 9) ? 0.3 : 0;
+                    add(chain ? "c" + (build - 1) : "v1", "c" + build, change, 0.01, 6, build < moves ? USUAL : other);
+                }
+
+                assertThat(blamed(curve())).containsExactly("c9");
+                assertThat(curve().doubts())
+                        .isEqualTo(chain || moves != 9 ? List.of() : List.of(new Doubt(Reason.ENVIRONMENT, "c9")));
+            }
+        }
+    }
+
+    @Test
+    void anotherMachineWithdrawsNoStepInSilence() throws IOException {
+        for (int build = 1; build <= 18; build++) {
+            add("c" + (build - 1), "c" + build, build == 9 ? 0.3 : 0, 0.01, 6, USUAL);
+            add("c" + (build - 1), "c" + build, 0, 0.01, 6, USUAL.replace("EPYC", "Xeon"));
+        }
+
+        assertThat(curve().doubts()).containsExactly(new Doubt(Reason.ENVIRONMENT, "c9"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {-0.02, 0, 0.01, 0.02})
+    void smallChangesThatAddUpAreNamedAndNoiseIsNot(double each) throws IOException {
+        SplittableRandom random = new SplittableRandom(1);
+        for (int build = 1; build <= 300; build++) {
+            double change = (build > 200 && build <= 220 ? each : 0) + 0.003 * random.nextGaussian();
+            add("c" + (build - 1), "c" + build, change, 0.008, 6, USUAL);
+        }
+
+        assertThat(curve().doubts().stream().anyMatch(doubt -> doubt.reason() == Reason.CREEP))
+                .isEqualTo(each != 0);
+    }
+
+    @Test
+    void aJarThatComesBackIsBlamedWhereItDoes() throws IOException {
+        int[] jars = {1, 2, 3, 4, 5, 6, 7, 8, 9, 8, 10, 11, 12, 13, 14, 8, 9, 15, 16, 17, 18, 19};
+        for (int i = 1; i < jars.length; i++) {
+            double change = jars[i] == 9 ? 0.3 : i == 9 ? 1 / 1.3 - 1 : 0;
+            add("a.jar@%08d".formatted(jars[i - 1]), "a.jar@%08d".formatted(jars[i]), change, 0.01, 6, USUAL);
+        }
+
+        assertThat(blamed(curve())).containsExactly("a.jar@00000009");
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {1, 1e-2, 1e-5, 1e-8})
+    void savingKeepsAStepHoweverFarTheBaselineIs(double ratio) throws IOException {
+        for (int build = 1; build <= 18; build++) {
+            add("v1", "c" + build, ratio * (build < 9 ? 1 : 1.08) - 1, 0.01 * ratio, 6, USUAL);
+        }
+        lines.replaceAll(line -> ResultJson.write(ResultJson.read(line)));
+
+        assertThat(blamed(curve())).containsExactly("c9");
+    }
+
+    private static Stream<String> blamed(Curve curve) {
+        return curve.steps().stream().map(step -> curve.since(step).build());
+    }
+
+    private static Stream<String> named(Curve curve) {
+        return curve.doubts().stream().map(Doubt::build);
+    }
+
+    /** Adds a result with the verdict that its interval allows. */
+    private void add(String old, String build, double change, double reach, int pairs, String environment) {
+        String verdict = "unclear";
+        if (pairs > 1 && Math.abs(change) >= Math.max(MARGIN, reach)) {
+            verdict = change > 0 ? "slower" : "faster";
+        } else if (pairs > 1 && Math.abs(change) + reach <= MARGIN) {
+            verdict = "no difference";
+        }
+        double half = pairs == 1 ? 0 : reach;
+        lines.add(String.format(
+                Locale.ROOT,
+                "{\"benchmark\":\"A.a\",\"verdict\":\"%s\",\"change\":%s,\"interval\":[%s,%s],\"margin\":%s,"
+                        + "\"pairValues\":%s,\"old\":\"%s\",\"new\":\"%s\",%s}",
+                verdict,
+                change,
+                change - half,
+                change + half,
+                MARGIN,
+                Collections.nCopies(pairs, change),
+                old,
+                build,
+                environment));
+    }
+
+    private Curve curve() throws IOException {
+        List<Curve> curves = ResultHistory.read(Files.write(folder.resolve("results.jsonl"), lines), MARGIN, _ -> true)
+                .curves();
+        assertThat(curves).hasSize(1);
+        return curves.getFirst();
+    }
+}
