@@ -22,7 +22,7 @@ final class TimeDoubts {
     /** Their sum must exceed its interval by this factor, because every run of results is tried. */
     private static final double BEYOND_CHANCE = 1.5;
 
-    /** The search allows for the noise that results share. An interval this many times the narrowest nearby has more. */
+    /** The search allows for the noise that results share. An interval above this many times the narrowest nearby has more. */
     private static final double VAGUE = 1.5;
 
     private TimeDoubts() {}
@@ -66,7 +66,7 @@ final class TimeDoubts {
         /** Returns true if it is vague, and a level is within its interval. */
         private boolean mayBeAt(double level, double narrowest) {
             double change = level / baseline.level - 1;
-            return (direct || reach() >= VAGUE * narrowest)
+            return (direct || reach() > VAGUE * narrowest)
                     && (time.pairs().size() == 1 || (time.low() <= change && change <= time.high()));
         }
     }

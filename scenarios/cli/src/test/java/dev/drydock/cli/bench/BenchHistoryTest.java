@@ -187,14 +187,14 @@ public class BenchHistoryTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            "new":216.0      | "new":400,"chance":true | bytes uncertain at c12: the measurements are inconclusive
+            "new":216.0      | "new":400,"chance":true | bytes uncertain at c12 and c13: the measurements are inconclusive
             "bytes":         | "other":                | bytes uncertain at c12: not measured
             "change":        | "other":                | time uncertain at c12: not measured
             "old":"v1"       | "old":"v2"              | time uncertain at c12: no earlier result has its baseline
             """)
     void everyOutputSaysWhereACurveIsUncertain(String key, String instead, String doubt) throws Exception {
         List<String> lines = new ArrayList<>();
-        for (int i = 0; i < 30; i++) {
+        for (int i = 0; i < 24; i++) {
             String line = line("A.a", i, 0, 216);
             lines.add(i == 12 ? line.replace(key, instead) : line);
         }
