@@ -44,8 +44,16 @@ public record Trends(String name, int results, List<Benchmark> benchmarks, Strin
         }
     }
 
-    /** Measurement of a build; the date may be empty. */
-    public record Point(String build, String date, double value) {}
+    /**
+     * Measurement of a build.
+     *
+     * @param at its time in ISO 8601; may be empty
+     */
+    public record Point(String build, String at, double value) {
+        String date() {
+            return at.replaceFirst("T.*", "");
+        }
+    }
 
     /**
      * A lasting change.
@@ -61,6 +69,6 @@ public record Trends(String name, int results, List<Benchmark> benchmarks, Strin
                 .flatMap(benchmark -> benchmark.curves().stream())
                 .flatMap(curve ->
                         curve.steps().stream().map(step -> curve.points().get(step.at())))
-                .max(Comparator.comparing(Point::date));
+                .max(Comparator.comparing(Point::at));
     }
 }

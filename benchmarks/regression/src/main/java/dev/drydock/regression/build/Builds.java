@@ -163,8 +163,14 @@ public final class Builds {
         }
         boolean saves = saveTo.filter(Files::exists).isPresent() && FileTree.isSame(saveTo.get(), path(named.name()));
         String files = new BuildFiles(current).checksum();
-        return saved(
-                SavedBaseline.among(named.saved(), result -> saves && isOf(result, current.name(), files), wanted));
+        Predicate<ComparedBenchmark> own = result -> saves && isOf(result, current.name(), files);
+        if (named.saved().stream().allMatch(own)) {
+            options.notes()
+                    .accept("warning: " + named.name()
+                            + " has only results of this build, so it is compared with itself."
+                            + " Name an older build with --against.");
+        }
+        return saved(SavedBaseline.among(named.saved(), own, wanted));
     }
 
     /**
@@ -199,7 +205,8 @@ public final class Builds {
             case OTHER ->
                 throw new InputException(
                         "--against must be a jar, a folder of jars, a commit or a file written by --save,"
-                                + " but the file " + words + " is none of these.");
+                                + " but the file " + words
+                                + (Files.size(file) == 0 ? " is empty." : " is none of these."));
         };
     }
 

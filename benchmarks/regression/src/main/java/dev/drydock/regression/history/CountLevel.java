@@ -3,6 +3,7 @@ package dev.drydock.regression.history;
 import dev.drydock.regression.AllocatedBytes;
 import dev.drydock.regression.ComparedBenchmark.Conditions;
 import dev.drydock.regression.ComparedBenchmark.Count;
+import dev.drydock.regression.OldBytes;
 import dev.drydock.regression.history.Curve.Point;
 
 /**
@@ -38,9 +39,16 @@ record CountLevel(Point point, Counted result, int baseline, Environment environ
             return !count.chance() && isStep(count.before(), count.after(), margin);
         }
 
-        /** Returns true if it has the JDK and the flags of another result. */
+        /** Returns true if it has the JDK and the flags of another result, and Drydock counted both in the same way. */
         boolean isUnder(Counted other) {
-            return conditions.equals(other.conditions);
+            return conditions.equals(other.conditions)
+                    && count.withJmh() == other.count.withJmh()
+                    && (!count.withJmh() || OldBytes.lacksBursts(at) == OldBytes.lacksBursts(other.at));
+        }
+
+        /** Returns true if their counts can be compared as they are. */
+        boolean isLike(Counted other) {
+            return isUnder(other) && count.mean() == other.count.mean();
         }
 
         boolean isFirm() {

@@ -131,7 +131,7 @@ final class CountLevels implements Levels {
         Counted own = new Counted(
                 result.oldBuild(),
                 result.oldBuild(),
-                "",
+                result.at(),
                 result.conditions(),
                 new Count(before, before, count.mean(), 0, false, forks, count.withJmh()),
                 result.margin(),
@@ -153,8 +153,7 @@ final class CountLevels implements Levels {
         boolean stray = now > was
                 && now - was <= later.stray()
                 && CountLevel.isStep(now, later.count().after(), later.tolerance());
-        return !earlier.isUnder(later)
-                || earlier.count().mean() != later.count().mean()
+        return !earlier.isLike(later)
                 || (!stray && CountLevel.isStep(was, now, later.tolerance()) && ChainNoise.apart(was, now) >= noise);
     }
 

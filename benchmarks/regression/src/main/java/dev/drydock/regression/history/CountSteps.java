@@ -16,6 +16,9 @@ import java.util.stream.Stream;
  * comparison. A {@link NoisyCount} gets other steps, and no firm answer.
  */
 final class CountSteps {
+    /** Scaling by less than this share of a tolerance makes no step. */
+    private static final double LITTLE = 0.1;
+
     private final List<CountLevel> scale;
 
     /** With values on the scale. */
@@ -58,12 +61,8 @@ final class CountSteps {
 
     private void judge(int at) {
         CountLevel next = scale.get(at);
-        if (next.tolerance() < scale.get(at - 1).tolerance() && next.baseline() >= since) {
-            // What an earlier result tolerated is not this build's change.
-            level = next.baseline();
-        }
         List<Integer> differing = Stream.of(at - 1, level)
-                .filter(earlier -> differs(earlier, next, next.value()))
+                .filter(earlier -> differs(earlier, next, next.value()) && (earlier == at - 1 || !isRepeated(next)))
                 .toList();
         Optional<Integer> from =
                 differing.stream().filter(earlier -> forksAllow(earlier, next)).findFirst();
@@ -82,6 +81,13 @@ final class CountSteps {
     private boolean differs(int earlier, CountLevel result, double value) {
         return CountLevel.isStep(
                 result.counted(scale.get(earlier).value()), result.counted(value), tolerance(earlier, result));
+    }
+
+    /** Returns true if a result has the count of the current level, so that only the noise between them has moved it. */
+    private boolean isRepeated(CountLevel next) {
+        CountLevel current = scale.get(level);
+        return next.result().isLike(current.result())
+                && !CountLevel.isStep(current.count().after(), next.count().after(), tolerance(level, next));
     }
 
     private double tolerance(int earlier, CountLevel later) {
@@ -144,11 +150,13 @@ final class CountSteps {
             return !(direct && next.result().timed());
         }
         if (direct
-                || (next.baseline() == previous.baseline() && !previous.result().hasChanged())) {
+                || (!listed
+                        && next.baseline() == previous.baseline()
+                        && !previous.result().hasChanged())) {
             return false;
         }
-        // Any scaling may have carried a change over its tolerance.
-        double tolerance = listed ? 0 : tolerance(at - 1, next);
+        // Even a little scaling may have carried a change over its tolerance.
+        double tolerance = tolerance(at - 1, next) * (listed ? LITTLE : 1);
         return DoubleStream.of(next.environment().scaled(), previous.value())
                 .anyMatch(value -> CountLevel.isStep(previous.counted(value), next.counted(value), tolerance));
     }

@@ -24,7 +24,7 @@ public record Doubt(Reason reason, String build) {
         GRADUAL,
         /** Changes of time that are too small by themselves add up. */
         CREEP,
-        /** A change coincides with one of the JDK, the flags or the machine. */
+        /** A change coincides with one of the JDK, the flags, the machine or the way of counting. */
         ENVIRONMENT
     }
 }

@@ -45,9 +45,10 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
             collector = new Collector(wanted, forked);
             warning = ResultFile.read(file, collector::add);
         }
+        LaterBuilds later = collector.later;
         List<Curve> curves =
                 collector.series.entrySet().stream().sorted(Map.Entry.comparingByKey(ORDER)).toList().parallelStream()
-                        .flatMap(each -> each.getValue().curves(margin))
+                        .flatMap(each -> each.getValue().curves(margin, later))
                         .toList();
         return new ResultHistory(curves, collector.results, warning);
     }
@@ -57,6 +58,7 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
         private final Map<Integer, List<Benchmark>> branches;
         private final Map<Benchmark, Variations> variations = new HashMap<>();
         private final Map<Benchmark, ResultSeries> series = new HashMap<>();
+        private final LaterBuilds later = new LaterBuilds();
 
         /** The first name of each build, by its stem. */
         private final Map<String, List<String>> names = new HashMap<>();
@@ -84,12 +86,13 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
         }
 
         void add(ComparedBenchmark result) {
+            String oldBuild = firstName(result.oldBuild());
+            String newBuild = firstName(result.newBuild());
+            later.add(newBuild, result);
             if (!wanted.test(result.benchmark())) {
                 return;
             }
             results++;
-            String oldBuild = firstName(result.oldBuild());
-            String newBuild = firstName(result.newBuild());
             if (branches.isEmpty()) {
                 variations
                         .computeIfAbsent(result.benchmark(), any -> new Variations())

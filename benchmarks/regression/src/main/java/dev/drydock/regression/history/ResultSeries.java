@@ -5,6 +5,7 @@ import dev.drydock.regression.BuildNames;
 import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.ComparedBenchmark.Change;
+import dev.drydock.regression.ComparedBenchmark.Count;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -22,8 +23,8 @@ final class ResultSeries {
 
     private final List<Comparison> compared = new ArrayList<>();
 
-    /** By their older and newer build. */
-    private final Map<List<String>, Comparison> latest = new HashMap<>();
+    /** By what a result that repeats one has in common with it. */
+    private final Map<List<String>, Comparison> repeated = new HashMap<>();
 
     ResultSeries(Benchmark benchmark) {
         this.benchmark = benchmark;
@@ -31,7 +32,7 @@ final class ResultSeries {
 
     /** Adds a result, whose builds have these names in the history. */
     void add(String oldBuild, String newBuild, ComparedBenchmark result) {
-        Comparison comparison = comparisonOf(oldBuild, newBuild);
+        Comparison comparison = comparisonOf(oldBuild, newBuild, result.at());
         Map<String, Change> times = new TreeMap<>();
         result.time().ifPresent(time -> times.put(Curve.TIME, time));
         result.parts().forEach((name, time) -> times.put(Curve.TIME_OF + name, time));
@@ -40,7 +41,7 @@ final class ResultSeries {
                         || time.verdict() == BuildVerdict.NOT_CHECKED);
         times.forEach((quantity, time) -> ((TimeLevels)
                         quantities.computeIfAbsent(quantity, any -> TimeLevels.after(compared, benchmark)))
-                .add(comparison, result.at(), result.machine() + " " + result.flags(), time));
+                .add(comparison, result.at(), environment(result), time));
         compared.add(comparison);
         result.counts()
                 .keySet()
@@ -55,21 +56,39 @@ final class ResultSeries {
         });
     }
 
-    /** A commit that comes back is measured again, but an equal jar may be a revert, unless it comes at once. */
-    private Comparison comparisonOf(String oldBuild, String newBuild) {
-        boolean isCommit = BuildNames.of(newBuild).checksum().isEmpty();
-        return latest.merge(
-                List.of(oldBuild, newBuild),
-                new Comparison(oldBuild, newBuild, compared.size()),
-                (earlier, next) -> isCommit || earlier.equals(compared.getLast()) ? earlier : next);
+    /**
+     * A commit that comes back is measured again. An equal jar may be a revert, unless it comes at once, or its result is a
+     * copy, as in merged files.
+     */
+    private Comparison comparisonOf(String oldBuild, String newBuild, String at) {
+        Comparison next = new Comparison(oldBuild, newBuild, compared.size());
+        if (BuildNames.of(newBuild).checksum().isEmpty()) {
+            return repeated.computeIfAbsent(List.of(oldBuild, newBuild), _ -> next);
+        }
+        Comparison last = compared.isEmpty() ? next : compared.getLast();
+        Comparison own = last.oldBuild().equals(oldBuild) && last.newBuild().equals(newBuild) ? last : next;
+        return at.isEmpty() ? own : repeated.computeIfAbsent(List.of(oldBuild, newBuild, at), _ -> own);
     }
 
-    /** Returns the curves of all quantities. */
-    Stream<Curve> curves(double margin) {
-        return quantities.entrySet().stream().flatMap(each -> {
-            List<Curve> curves = each.getValue().curves(each.getKey(), margin);
-            return Stream.concat(
-                    curves.stream().limit(1), curves.stream().skip(1).map(Curve::unlinked));
+    /** Names what may change the ratio of two builds' times. Releases before 0.6.0 timed them differently. */
+    private static String environment(ComparedBenchmark result) {
+        boolean old = result.counts().values().stream().anyMatch(Count::withJmh);
+        return result.machine() + "\n" + result.flags() + "\n" + old;
+    }
+
+    /** Returns the curves of all quantities. The first has a doubt if other benchmarks went on after the last result. */
+    Stream<Curve> curves(double margin, LaterBuilds later) {
+        List<Curve> all = new ArrayList<>();
+        quantities.forEach((quantity, levels) -> {
+            List<Curve> curves = levels.curves(quantity, margin);
+            all.add(curves.getFirst());
+            curves.stream().skip(1).map(Curve::unlinked).forEach(all::add);
         });
+        List<String> builds =
+                compared.stream().map(Comparison::newBuild).distinct().toList();
+        later.after(builds.getLast())
+                .filter(build -> !all.isEmpty() && !builds.contains(build))
+                .ifPresent(build -> all.set(0, all.getFirst().with(new Doubt(Doubt.Reason.MISSING, build))));
+        return all.stream();
     }
 }

@@ -12,16 +12,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.commons.math3.util.FastMath;
 
 /** Checks the steps of a time against what each result knows by itself. A search sees only their values. */
 final class TimeDoubts {
-    /** Small changes are added up over at most this many results in a row. */
-    private static final int LONGEST_CREEP = 50;
-
-    /** Their sum must exceed its interval by this factor, because every run of results is tried. */
-    private static final double BEYOND_CHANCE = 1.5;
-
     /** The search allows for the noise that results share. An interval above this many times the narrowest nearby has more. */
     private static final double VAGUE = 1.5;
 
@@ -74,7 +67,6 @@ final class TimeDoubts {
     static List<Doubt> of(List<Result> results, List<Step> steps, double margin) {
         Map<Integer, Step> listed = steps.stream().collect(Collectors.toMap(Step::at, Function.identity()));
         List<Doubt> doubts = new ArrayList<>();
-        int creepsFrom = 0;
         for (int at = 1; at < results.size(); at++) {
             Result result = results.get(at);
             Step step = listed.get(at);
@@ -86,11 +78,12 @@ final class TimeDoubts {
             } else if (step != null) {
                 about(step, results).ifPresent(doubts::add);
             }
-            if (creeps(results.subList(Math.max(creepsFrom, at + 1 - LONGEST_CREEP), at + 1), margin)) {
-                doubts.add(new Doubt(Reason.CREEP, result.build));
-                creepsFrom = at + 1;
-            }
         }
+        List<Result> dropped = results.stream()
+                .filter(result -> result.direct && result.dropped)
+                .toList();
+        Creep.in(dropped.stream().map(Result::time).toList(), margin)
+                .forEach(at -> doubts.add(new Doubt(Reason.CREEP, dropped.get(at).build)));
         return doubts;
     }
 
@@ -117,22 +110,5 @@ final class TimeDoubts {
 
     private static List<String> environments(List<Result> results) {
         return results.stream().map(Result::environment).toList();
-    }
-
-    /** Returns true if the changes that a chain has dropped at its end add up to a real one. */
-    private static boolean creeps(List<Result> results, double margin) {
-        double sum = 0;
-        double squares = 0;
-        for (Result result : results.reversed()) {
-            Change time = result.time;
-            if (result.direct && result.dropped && time.pairs().size() != 1) {
-                sum += FastMath.log1p(time.value());
-                squares += result.reach() * result.reach();
-            }
-            if (Math.abs(sum) > Math.max(FastMath.log1p(margin), BEYOND_CHANCE * Math.sqrt(squares))) {
-                return true;
-            }
-        }
-        return false;
     }
 }

@@ -140,7 +140,7 @@ class BuildsTest {
                 .hasMessageContaining("JMH's own results")
                 .hasMessageContaining("side by side");
         assertThatThrownBy(() -> here().baseline("notes.txt")).hasMessageContaining("none of these");
-        assertThatThrownBy(() -> here().baseline("empty.jar")).hasMessageContaining("none of these");
+        assertThatThrownBy(() -> here().baseline("empty.jar")).hasMessageContaining("empty.jar is empty");
         assertThatThrownBy(() -> here().baseline("cut.jar")).hasMessageContaining("Cannot read cut.jar as a jar");
         for (String words : List.of("nothing", "", "--all", "a\0b", "main..HEAD", "$(date)", "é")) {
             assertThatThrownBy(() -> here().baseline(words))

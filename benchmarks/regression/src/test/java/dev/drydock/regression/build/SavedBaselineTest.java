@@ -138,6 +138,18 @@ class SavedBaselineTest {
     }
 
     @Test
+    void aBuildThatHasOnlyItselfToCompareWithGetsAWarning() throws Exception {
+        Build current = repository.builds().current();
+        save(current, 1, "Queue.add");
+
+        repository
+                .builds()
+                .baselineOf(current, named(), Optional.of(repository.folder().resolve("saved.jsonl")), _ -> true);
+
+        assertThat(repository.notes()).anyMatch(note -> note.contains("compared with itself"));
+    }
+
+    @Test
     void aRetryRecognisesItsBuildInAJarThatWasBuiltAgain() throws Exception {
         String first = repository.builds().current().name();
         save(first, 1, "Queue.add");

@@ -110,7 +110,7 @@ class GeneratedHistoryTest {
 
         IntStream.range(1, truth.size()).forEach(build -> lines.add(clear(build, factor())));
         IntStream.range(1, truth.size()).forEach(build -> lines.add(clear(build, 1)));
-        assertThat(assertTrueSteps("corrected results").unsettled()).isFalse();
+        assertThat(assertTrueSteps("corrected results").doubts()).isEmpty();
     }
 
     /** Builds change by less or more than the margin, and are measured exactly. */

@@ -85,6 +85,54 @@ class TrueCountsTest {
         }
     }
 
+    /** Each commit adds less than its own tolerance, which changes from result to result. */
+    @Test
+    void noGrowthInSmallPartsGoesUnnoticed() throws IOException {
+        String[] kinds = {"", ",\"mean\":true", ",\"scatter\":0.002", ",\"scatter\":0.02"};
+        double[] tolerances = {0.005, 0.1, 0.011, 0.065};
+        for (int seed = 0; seed < 100; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            List<String> lines = new ArrayList<>();
+            double bytes = 10_000;
+            while (bytes < 13_000) {
+                int kind = random.nextInt(kinds.length);
+                double next = bytes * (1 + tolerances[kind] * random.nextDouble(0.9));
+                String keys = "\"bytes\":{\"old\":" + bytes + ",\"new\":" + next + kinds[kind] + "},";
+                lines.add(line("c" + lines.size(), "c" + (lines.size() + 1), keys, 25));
+                bytes = next;
+            }
+
+            assertThat(curves(lines).getFirst().steps()).as("seed %d", seed).isNotEmpty();
+        }
+    }
+
+    /** Older releases saved only the lowest turn, or JMH's bytes too. */
+    @Test
+    void aStepWhereTheWayOfCountingChangesIsInDoubt() throws IOException {
+        List<String> ways = List.of(
+                "},\"at\":\"2026-06-01\",", "},\"at\":\"2026-12-31\",", ",\"withoutJmh\":true},\"at\":\"2027-01-05\",");
+        for (int way = 1; way < ways.size(); way++) {
+            List<String> lines = List.of(
+                    line("v1", "c1", "\"bytes\":{\"old\":24,\"new\":24" + ways.get(way - 1), 25),
+                    line("v1", "c2", "\"bytes\":{\"old\":24,\"new\":80" + ways.get(way), 25));
+
+            assertThat(curves(lines).getFirst().doubts()).containsExactly(new Doubt(Reason.ENVIRONMENT, "c2"));
+        }
+    }
+
+    @Test
+    void aBenchmarkThatOthersHaveLeftBehindIsInDoubt() throws IOException {
+        List<String> lines = new ArrayList<>();
+        for (int build = 1; build <= 6; build++) {
+            String line = line("v1", "c" + build, "\"bytes\":{\"old\":24,\"new\":24},", 25);
+            lines.addAll(build <= 3 ? List.of(line, line.replace("A.a", "B.b")) : List.of(line));
+        }
+
+        assertThat(curves(lines))
+                .map(Curve::doubts)
+                .containsExactly(List.of(), List.of(new Doubt(Reason.MISSING, "c4")));
+    }
+
     @Test
     void aJarThatComesBackIsARevert() throws IOException {
         List<String> lines = new ArrayList<>();
@@ -104,9 +152,12 @@ class TrueCountsTest {
         String place = "c" + build + ", " + about;
         if (step.isEmpty()) {
             double tolerance = drawn.troubles.contains(Trouble.MEANS) ? 0.2 : 0.005;
-            // A change that the new environment makes up for exactly cannot be noticed.
-            double was = drawn.bytes(number(curve, at - 1), number(curve, at - 1));
-            assertThat(was != after && CountLevel.isStep(before, after, tolerance))
+            // A change cannot be noticed if the old environment hides it, or the new one makes up for it exactly.
+            int previous = number(curve, at - 1);
+            double was = drawn.bytes(previous, previous);
+            assertThat(was != after
+                            && was != drawn.bytes(build, previous)
+                            && CountLevel.isStep(before, after, tolerance))
                     .as(place)
                     .isFalse();
         } else {
@@ -115,6 +166,7 @@ class TrueCountsTest {
                     .as(place)
                     .isEqualTo(Math.signum(after - before));
             assertThat(step.get().after()).as(place).isCloseTo(after, withinPercentage(percent));
+            assertThat(step.get().before()).as(place).isCloseTo(before, withinPercentage(percent));
         }
     }
 

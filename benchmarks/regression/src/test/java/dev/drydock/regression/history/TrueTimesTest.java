@@ -104,7 +104,12 @@ class TrueTimesTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
-            value = {"\"machine\":\"EPYC, JDK 26\"", "\"machine\":\"Xeon, JDK 25\"", USUAL + ",\"flags\":\"-t 4\""})
+            value = {
+                "\"machine\":\"EPYC, JDK 26\"",
+                "\"machine\":\"Xeon, JDK 25\"",
+                USUAL + ",\"flags\":\"-t 4\"",
+                USUAL + ",\"bytes\":{\"old\":0,\"new\":0}"
+            })
     void aStepWhereTheEnvironmentChangesIsInDoubt(String other) throws IOException {
         for (boolean chain : List.of(false, true)) {
             for (int moves : List.of(4, 9, 14)) {
@@ -144,6 +149,17 @@ class TrueTimesTest {
                 .isEqualTo(each != 0);
     }
 
+    /** A budget leaves some results with two pairs, whose interval is very wide although they agree. */
+    @Test
+    void neitherSlownessNorFewPairsHideChangesThatAddUp() throws IOException {
+        for (int build = 1; build <= 200; build++) {
+            boolean cut = build % 3 == 0;
+            add("c" + (build - 1), "c" + build, 0.002, cut ? 0.3 : 0.015, cut ? 2 : 6, USUAL + ",\"level\":0.99");
+        }
+
+        assertThat(curve().doubts()).map(Doubt::reason).contains(Reason.CREEP);
+    }
+
     @Test
     void aJarThatComesBackIsBlamedWhereItDoes() throws IOException {
         int[] jars = {1, 2, 3, 4, 5, 6, 7, 8, 9, 8, 10, 11, 12, 13, 14, 8, 9, 15, 16, 17, 18, 19};
@@ -153,6 +169,24 @@ class TrueTimesTest {
         }
 
         assertThat(blamed(curve())).containsExactly("a.jar@00000009");
+    }
+
+    @Test
+    void aFileThatWasMergedWithItsCopyHasTheSameCurve() throws IOException {
+        for (int jar = 1; jar <= 18; jar++) {
+            add(
+                    "v1",
+                    "a.jar@%08d".formatted(jar),
+                    jar < 9 ? 0 : 0.3,
+                    0.01,
+                    6,
+                    "\"at\":\"2027-01-%02d\"".formatted(jar));
+        }
+        Curve once = curve();
+
+        lines.addAll(List.copyOf(lines));
+
+        assertThat(curve()).isEqualTo(once);
     }
 
     @ParameterizedTest
@@ -201,7 +235,7 @@ class TrueTimesTest {
     private Curve curve() throws IOException {
         List<Curve> curves = ResultHistory.read(Files.write(folder.resolve("results.jsonl"), lines), MARGIN, _ -> true)
                 .curves();
-        assertThat(curves).hasSize(1);
+        assertThat(curves).filteredOn(Curve::isTime).hasSize(1);
         return curves.getFirst();
     }
 }

@@ -127,7 +127,8 @@ final class BenchHistoryCurves {
                 BenchHistoryWords.title(curve),
                 curve.isTime(),
                 curve.points().stream()
-                        .map(point -> new Trends.Point(Visible.of(point.build()), date(point.at()), point.value()))
+                        .map(point ->
+                                new Trends.Point(Visible.of(point.build()), Visible.of(point.at()), point.value()))
                         .toList(),
                 curve.steps().stream()
                         .map(step -> new Trends.Step(step.at(), BenchHistoryWords.of(curve, step)))

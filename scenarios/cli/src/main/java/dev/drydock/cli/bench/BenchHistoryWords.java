@@ -82,7 +82,7 @@ final class BenchHistoryWords {
             case GRADUAL -> "the change may have begun earlier";
             case UNLISTED -> "a measured change has too few results for a step";
             case CREEP -> "small changes have added up to more than the margin";
-            case ENVIRONMENT -> "the JDK, flags or machine may explain a change";
+            case ENVIRONMENT -> "the environment changed too, such as the JDK";
         };
     }
 

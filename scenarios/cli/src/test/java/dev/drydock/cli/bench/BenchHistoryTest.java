@@ -220,6 +220,15 @@ public class BenchHistoryTest {
     }
 
     @Test
+    void thePageNamesTheNewestStepOfADay() throws Exception {
+        Files.write(file, List.of(line("A.a", 0, 0, 240), line("A.a", 1, 0, 280).replace("05-02T10", "05-01T11")));
+
+        print(List.of(), false);
+
+        assertThat(folder.resolve("results.html")).content().contains("<dd>c1 2026-05-01</dd>");
+    }
+
+    @Test
     void thePageGivesASteadyCountAsLastMeasured() throws Exception {
         List<String> lines = new ArrayList<>();
         for (int i = 0; i < 12; i++) {
