@@ -66,6 +66,11 @@ final class CountSteps {
                 .toList();
         Optional<Integer> from =
                 differing.stream().filter(earlier -> forksAllow(earlier, next)).findFirst();
+        if (from.filter(earlier -> earlier != at - 1).isPresent() && wasTolerated(next)) {
+            doubts.add(new Doubt(Reason.CREEP, next.point().build()));
+            level = at;
+            return;
+        }
         doubt(at, from, !differing.isEmpty())
                 .ifPresent(reason -> doubts.add(new Doubt(reason, next.point().build())));
         if (from.isPresent()) {
@@ -81,6 +86,11 @@ final class CountSteps {
     private boolean differs(int earlier, CountLevel result, double value) {
         return CountLevel.isStep(
                 result.counted(scale.get(earlier).value()), result.counted(value), tolerance(earlier, result));
+    }
+
+    /** Returns true if a result's baseline had already left the level, within a wider tolerance. That is not this build's change. */
+    private boolean wasTolerated(CountLevel next) {
+        return next.baseline() >= since && differs(level, next, next.environment().scaled());
     }
 
     /** Returns true if a result has the count of the current level, so that only the noise between them has moved it. */

@@ -22,7 +22,7 @@ public record Doubt(Reason reason, String build) {
         UNLISTED,
         /** The build before a step may have had a part of it, or all. */
         GRADUAL,
-        /** Changes of time that are too small by themselves add up. */
+        /** Changes that were too small by themselves have added up. */
         CREEP,
         /** A change coincides with one of the JDK, the flags, the machine or the way of counting. */
         ENVIRONMENT

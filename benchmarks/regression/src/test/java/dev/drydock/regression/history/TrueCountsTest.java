@@ -102,7 +102,7 @@ class TrueCountsTest {
                 bytes = next;
             }
 
-            assertThat(curves(lines).getFirst().steps()).as("seed %d", seed).isNotEmpty();
+            assertThat(curves(lines).getFirst().doubts()).as("seed %d", seed).map(Doubt::reason).containsAnyOf(Reason.GRADUAL, Reason.CREEP);
         }
     }
 
