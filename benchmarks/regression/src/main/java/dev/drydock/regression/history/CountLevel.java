@@ -51,6 +51,12 @@ record CountLevel(Point point, Counted result, int baseline, Environment environ
             return isUnder(other) && count.mean() == other.count.mean();
         }
 
+        /** Returns it as a comparison with the newer build of an earlier result. */
+        Counted since(Counted earlier) {
+            Count change = new Count(earlier.count.after(), count.after());
+            return new Counted(earlier.newBuild, newBuild, at, conditions, change, margin, tolerance, few, false);
+        }
+
         boolean isFirm() {
             return !few && !count.chance();
         }
@@ -105,8 +111,9 @@ record CountLevel(Point point, Counted result, int baseline, Environment environ
         return result.tolerance();
     }
 
-    /** Returns what a value of the scale would have been counted as in this result. */
+    /** Returns what a value of the scale would have been counted as in this result. Unlike a counter, bytes are never negative. */
     double counted(double value) {
-        return value == value() && !count().chance() ? count().after() : environment.toCount(value);
+        double count = value == value() && !count().chance() ? count().after() : environment.toCount(value);
+        return tolerance() == 0 ? count : Math.max(0, count);
     }
 }

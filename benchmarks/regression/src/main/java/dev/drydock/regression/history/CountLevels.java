@@ -20,6 +20,9 @@ import java.util.stream.Stream;
  * was not measured itself starts a new scale.
  */
 final class CountLevels implements Levels {
+    /** The older build of a result in which only the newer one has the count. It is compared with the result before. */
+    private static final String NO_BASELINE = "\0";
+
     private final Benchmark benchmark;
     private final String name;
 
@@ -32,26 +35,32 @@ final class CountLevels implements Levels {
     /** Where a build was last measured on its first scale. */
     private record Place(String reference, int index) {}
 
-    CountLevels(Benchmark benchmark, String name) {
+    /** Creates levels after some comparisons. These should have had bytes, but a benchmark's own counter may be new. */
+    CountLevels(Benchmark benchmark, String name, List<Comparison> earlier) {
         this.benchmark = benchmark;
         this.name = name;
+        if (name.equals(AllocatedBytes.NAME)) {
+            earlier.forEach(comparison -> comparisons.put(comparison, new ArrayList<>()));
+        }
     }
 
     /** Adds a result, which may lack this count. */
     void add(Comparison comparison, ComparedBenchmark result) {
         List<Counted> results = comparisons.computeIfAbsent(comparison, _ -> new ArrayList<>());
         Count count = result.counts().get(name);
-        if (count != null) {
+        Double alone = result.onlyNew().get(name);
+        if (count != null || alone != null) {
             boolean bytes = name.equals(AllocatedBytes.NAME);
-            double margin = count.mean() ? AllocatedBytes.MARGIN_OF_MEANS : AllocatedBytes.margin(benchmark);
+            Count known = count != null ? count : new Count(alone, alone);
+            double margin = known.mean() ? AllocatedBytes.MARGIN_OF_MEANS : AllocatedBytes.margin(benchmark);
             results.add(new Counted(
-                    comparison.oldBuild(),
+                    count != null ? comparison.oldBuild() : NO_BASELINE,
                     comparison.newBuild(),
                     result.at(),
                     result.conditions(),
-                    count,
+                    known,
                     bytes ? margin : 0,
-                    bytes ? AllocatedBytes.margin(benchmark, count) : 0,
+                    bytes ? AllocatedBytes.margin(benchmark, known) : 0,
                     result.hasFewPairs(),
                     result.time().isPresent()));
         }
@@ -59,8 +68,13 @@ final class CountLevels implements Levels {
 
     @Override
     public List<Curve> curves(String quantity, double margin) {
-        List<Counted> results =
-                comparisons.values().stream().flatMap(CountLevels::best).toList();
+        List<Counted> results = new ArrayList<>();
+        comparisons.values().stream()
+                .flatMap(CountLevels::best)
+                .forEach(result -> results.add(
+                        result.oldBuild().equals(NO_BASELINE)
+                                ? result.since(results.isEmpty() ? result : results.getLast())
+                                : result));
         double noise = ChainNoise.of(results);
         results.forEach(result -> place(result, noise));
         List<Doubt> gaps = comparisons.keySet().stream()

@@ -90,7 +90,8 @@ final class CountSteps {
 
     /** Returns true if a result's baseline had already left the level, within a wider tolerance. That is not this build's change. */
     private boolean wasTolerated(CountLevel next) {
-        return next.baseline() >= since && differs(level, next, next.environment().scaled());
+        return next.baseline() >= since
+                && differs(level, next, next.environment().scaled());
     }
 
     /** Returns true if a result has the count of the current level, so that only the noise between them has moved it. */

@@ -46,16 +46,16 @@ public record Curve(
         return !doubts.isEmpty();
     }
 
-    /** Returns it with a further doubt. */
-    Curve with(Doubt doubt) {
-        List<Doubt> more = Stream.concat(Stream.of(doubt), doubts.stream()).toList();
+    /** Returns it with further doubts. */
+    Curve with(List<Doubt> further) {
+        List<Doubt> more = Stream.concat(further.stream(), doubts.stream()).toList();
         return new Curve(benchmark, quantity, reference, points, steps, latest, more);
     }
 
     /** Returns it as the successor of a curve that its baseline is not part of. */
     Curve unlinked() {
-        return with(
-                new Doubt(Doubt.Reason.UNLINKED, points.get(isTime() ? 0 : 1).build()));
+        return with(List.of(
+                new Doubt(Doubt.Reason.UNLINKED, points.get(isTime() ? 0 : 1).build())));
     }
 
     public boolean isTime() {

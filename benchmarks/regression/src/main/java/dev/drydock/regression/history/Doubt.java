@@ -18,13 +18,15 @@ public record Doubt(Reason reason, String build) {
         UNLINKED,
         /** The measurements suggest a change, but are too few or disagree. */
         UNCONFIRMED,
-        /** A comparison with the previous build proves a change that is no step. */
+        /** A comparison in a chain proves a change that is no step. */
         UNLISTED,
         /** The build before a step may have had a part of it, or all. */
         GRADUAL,
         /** Changes that were too small by themselves have added up. */
         CREEP,
         /** A change coincides with one of the JDK, the flags, the machine or the way of counting. */
-        ENVIRONMENT
+        ENVIRONMENT,
+        /** A forked curve has a step from the past that it shares with another. */
+        BORROWED
     }
 }

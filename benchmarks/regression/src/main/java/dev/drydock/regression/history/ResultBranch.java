@@ -18,7 +18,7 @@ final class ResultBranch {
     /** The conditions under which each build was first measured. */
     private final Map<Measured, Conditions> firstMeasured = new HashMap<>();
 
-    /** Results of another branch, which this one replaces if it measures their builds next. */
+    /** Results of another branch, which this one replaces if it repeats their comparisons next. */
     private final Set<Entry> borrowed = new HashSet<>();
 
     private final Set<BuildUnder> timedBaselines = new HashSet<>();
@@ -35,7 +35,8 @@ final class ResultBranch {
 
     void add(Entry entry) {
         List<Entry> replaced = borrowed.stream()
-                .filter(each -> each.measured().equals(entry.measured()))
+                .filter(each -> each.measured().equals(entry.measured())
+                        && each.oldBuild().equals(entry.oldBuild()))
                 .toList();
         replaced.forEach(borrowed::remove);
         // The baseline of another result must stay before it.

@@ -6,11 +6,14 @@ import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.ComparedBenchmark.Change;
 import dev.drydock.regression.ComparedBenchmark.Count;
+import dev.drydock.regression.history.Doubt.Reason;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -25,6 +28,9 @@ final class ResultSeries {
 
     /** By what a result that repeats one has in common with it. */
     private final Map<List<String>, Comparison> repeated = new HashMap<>();
+
+    /** The builds that were last measured with another JDK or other flags than the benchmark's name says. */
+    private final Set<String> borrowed = new HashSet<>();
 
     ResultSeries(Benchmark benchmark) {
         this.benchmark = benchmark;
@@ -43,10 +49,15 @@ final class ResultSeries {
                         quantities.computeIfAbsent(quantity, any -> TimeLevels.after(compared, benchmark)))
                 .add(comparison, result.at(), environment(result), time));
         compared.add(comparison);
-        result.counts()
-                .keySet()
+        Stream.concat(result.counts().keySet().stream(), result.onlyNew().keySet().stream())
                 .forEach(name -> quantities.computeIfAbsent(
-                        Curve.isTime(name) ? "counted " + name : name, _ -> new CountLevels(benchmark, name)));
+                        Curve.isTime(name) ? "counted " + name : name,
+                        _ -> new CountLevels(benchmark, name, compared)));
+        if (Variations.isOwn(benchmark, result.conditions())) {
+            borrowed.remove(newBuild);
+        } else {
+            borrowed.add(newBuild);
+        }
         quantities.forEach((quantity, known) -> {
             if (known instanceof TimeLevels timed && !times.containsKey(quantity)) {
                 timed.addUntimed(comparison);
@@ -84,11 +95,14 @@ final class ResultSeries {
             all.add(curves.getFirst());
             curves.stream().skip(1).map(Curve::unlinked).forEach(all::add);
         });
-        List<String> builds =
-                compared.stream().map(Comparison::newBuild).distinct().toList();
-        later.after(builds.getLast())
-                .filter(build -> !all.isEmpty() && !builds.contains(build))
-                .ifPresent(build -> all.set(0, all.getFirst().with(new Doubt(Doubt.Reason.MISSING, build))));
-        return all.stream();
+        later.after(compared.stream().map(Comparison::newBuild).toList())
+                .filter(_ -> !all.isEmpty())
+                .ifPresent(build -> all.set(0, all.getFirst().with(List.of(new Doubt(Reason.MISSING, build)))));
+        return all.stream()
+                .map(curve -> curve.with(curve.steps().stream()
+                        .map(step -> curve.since(step).build())
+                        .filter(borrowed::contains)
+                        .map(build -> new Doubt(Reason.BORROWED, build))
+                        .toList()));
     }
 }

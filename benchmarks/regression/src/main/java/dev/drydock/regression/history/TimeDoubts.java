@@ -67,6 +67,11 @@ final class TimeDoubts {
     static List<Doubt> of(List<Result> results, List<Step> steps, double margin) {
         Map<Integer, Step> listed = steps.stream().collect(Collectors.toMap(Step::at, Function.identity()));
         List<Doubt> doubts = new ArrayList<>();
+        Result first = results.getFirst();
+        // The first result cannot be a step, although in a chain its change is that of one build.
+        if (results.size() > 1 && results.get(1).direct && first.decided && Math.abs(first.time.value()) > margin) {
+            doubts.add(new Doubt(Reason.UNLISTED, first.build));
+        }
         for (int at = 1; at < results.size(); at++) {
             Result result = results.get(at);
             Step step = listed.get(at);

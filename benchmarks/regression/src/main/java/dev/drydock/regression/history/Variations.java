@@ -26,6 +26,9 @@ final class Variations {
     /** Further branches start empty, so that the work does not grow with the square of the results. */
     private static final int MOST_FORKS = 32;
 
+    private static final String FLAGS = "JMH flags";
+    private static final String JAVA = "Java version";
+
     /** By their present conditions. */
     private final Map<Conditions, ResultBranch> branches = new LinkedHashMap<>();
 
@@ -84,14 +87,28 @@ final class Variations {
         branches.forEach((own, branch) -> {
             SortedMap<String, String> params = new TreeMap<>(benchmark.params());
             if (byFlags) {
-                params.put("JMH flags", own.flags().isEmpty() ? "none" : own.flags());
+                params.put(FLAGS, flags(own));
             }
             if (byJdk) {
-                params.put("Java version", own.jdk() == 0 ? "unknown" : String.valueOf(own.jdk()));
+                params.put(JAVA, java(own));
             }
             numbers.put(new Benchmark(benchmark.name(), benchmark.mode(), params), branch.numbers());
         });
         return numbers;
+    }
+
+    /** Returns true unless the parameters of a branch name other conditions. */
+    static boolean isOwn(Benchmark branch, Conditions conditions) {
+        return branch.params().getOrDefault(FLAGS, flags(conditions)).equals(flags(conditions))
+                && branch.params().getOrDefault(JAVA, java(conditions)).equals(java(conditions));
+    }
+
+    private static String flags(Conditions conditions) {
+        return conditions.flags().isEmpty() ? "none" : conditions.flags();
+    }
+
+    private static String java(Conditions conditions) {
+        return conditions.jdk() == 0 ? "unknown" : String.valueOf(conditions.jdk());
     }
 
     private boolean differIn(Function<Conditions, ?> aspect) {

@@ -21,6 +21,9 @@ record CommonBenchmarks(List<Benchmark> benchmarks, List<Benchmark> unmatched, L
         Set<Benchmark> common = new LinkedHashSet<>(sides.get(0).entries().keySet());
         sides.forEach(side -> common.retainAll(side.entries().keySet()));
         if (sides.stream().allMatch(side -> side.entries().isEmpty())) {
+            if (sides.get(0).excludes()) {
+                throw new InputException("at least one benchmark must be left, but none is: change -e or the patterns");
+            }
             String patterns = sides.get(0).patterns();
             throw new InputException(
                     patterns.isEmpty()

@@ -20,6 +20,7 @@ import java.util.TreeMap;
  * @param fixedWarmup whether the user set the length of the warm-up
  * @param longTurns whether the user made turns as long as a whole measurement usually is
  * @param patterns names requested by the user
+ * @param excludes whether the user excluded any
  */
 record FoundBenchmarks(
         Side side,
@@ -28,7 +29,8 @@ record FoundBenchmarks(
         String results,
         boolean fixedWarmup,
         boolean longTurns,
-        String patterns) {
+        String patterns,
+        boolean excludes) {
     private static final long LONG_TURN_MILLIS = 2_000;
 
     /**
@@ -57,7 +59,8 @@ record FoundBenchmarks(
                     options.get(2),
                     Boolean.parseBoolean(options.get(3)),
                     Long.parseLong(options.get(5)) >= LONG_TURN_MILLIS,
-                    options.get(4));
+                    options.get(4),
+                    command.words().stream().anyMatch(word -> word.equals("-e") || word.startsWith("-e=")));
         } catch (JmhProcess.Refusal e) {
             throw new InputException(side.name() + ": " + e.getMessage());
         } catch (IOException e) {

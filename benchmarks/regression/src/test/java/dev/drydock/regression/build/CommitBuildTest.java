@@ -103,6 +103,16 @@ class CommitBuildTest {
     }
 
     @Test
+    void aCommitCannotBeBuiltOutsideTheCheckout() throws Exception {
+        Path outside = repository.folder().resolveSibling("outside.jar");
+        BuildOptions options = new BuildOptions(
+                repository.folder(), Optional.of(outside), Optional.of("true"), false, List.of(), _ -> {});
+
+        assertThatThrownBy(() -> new Builds(options, repository.machine()).baseline("HEAD~1"))
+                .hasMessageContaining("--jar must be inside the checkout");
+    }
+
+    @Test
     void anotherCommandBuildsItAgain() throws Exception {
         baseline("HEAD~1");
         new Builds(repository.options(Repository.BUILD + " && true"), repository.machine()).baseline("HEAD~1");

@@ -62,6 +62,9 @@ class TrueCountsTest {
                 }
             }
             assertThat(curves.stream().flatMap(TrueCountsTest::named)).as(about).containsAll(drawn.measured);
+            assertThat(curves.stream().flatMap(curve -> curve.steps().stream()))
+                    .as(about)
+                    .allMatch(step -> step.before() != step.after() && Math.min(step.before(), step.after()) >= 0);
             assertThat(curves.stream().skip(1)).as(about).allMatch(Curve::unsettled);
             if (EnumSet.of(Trouble.REPEATED).containsAll(drawn.troubles)
                     && curves.stream().noneMatch(TrueCountsTest::isNoisy)) {
@@ -102,7 +105,10 @@ class TrueCountsTest {
                 bytes = next;
             }
 
-            assertThat(curves(lines).getFirst().doubts()).as("seed %d", seed).map(Doubt::reason).containsAnyOf(Reason.GRADUAL, Reason.CREEP);
+            assertThat(curves(lines).getFirst().doubts())
+                    .as("seed %d", seed)
+                    .map(Doubt::reason)
+                    .containsAnyOf(Reason.GRADUAL, Reason.CREEP);
         }
     }
 
@@ -125,12 +131,38 @@ class TrueCountsTest {
         List<String> lines = new ArrayList<>();
         for (int build = 1; build <= 6; build++) {
             String line = line("v1", "c" + build, "\"bytes\":{\"old\":24,\"new\":24},", 25);
-            lines.addAll(build <= 3 ? List.of(line, line.replace("A.a", "B.b")) : List.of(line));
+            // The other benchmark lacks one of its builds, and repeats an early one.
+            lines.addAll(build == 3 ? List.of(lines.getFirst()) : List.of(line));
+            lines.addAll(build <= 3 ? List.of(line.replace("A.a", "B.b")) : List.of());
         }
 
         assertThat(curves(lines))
                 .map(Curve::doubts)
                 .containsExactly(List.of(), List.of(new Doubt(Reason.MISSING, "c4")));
+    }
+
+    /** The counter is newer than the first release, and the second has it. */
+    @Test
+    void aCounterThatABaselineLacksHasItsSteps() throws IOException {
+        List<String> lines = new ArrayList<>();
+        for (int build = 3; build <= 9; build++) {
+            int probes = build < 5 ? 2 : build < 8 ? 20 : 30;
+            lines.add(
+                    build <= 6
+                            ? line("v1", "c" + build, "\"onlyNew\":{\"probes\":" + probes + "},", 25)
+                            : line(
+                                    "c6",
+                                    "c" + build,
+                                    "\"counts\":{\"probes\":{\"old\":20,\"new\":" + probes + "}},",
+                                    25));
+        }
+
+        assertThat(curves(lines)).singleElement().satisfies(curve -> {
+            assertThat(curve.steps())
+                    .map(step -> curve.since(step).build() + " " + step.after())
+                    .containsExactly("c5 20.0", "c8 30.0");
+            assertThat(curve.doubts()).isEmpty();
+        });
     }
 
     @Test
@@ -303,7 +335,7 @@ class TrueCountsTest {
             return line(
                     "c" + baselines[build],
                     "c" + build,
-                    (build > 1 && has(Trouble.NO_COUNT) ? "" : keys)
+                    (build < BUILDS && has(Trouble.NO_COUNT) ? "" : keys)
                             + (build >= moved && troubles.contains(Trouble.OTHER_FLAGS) ? "\"flags\":\"-Xint\"," : ""),
                     build >= moved && troubles.contains(Trouble.OTHER_JDK) ? 25 : 21);
         }

@@ -38,7 +38,7 @@ class TrueTimesTest {
             lines.clear();
             List<String> proven = new ArrayList<>();
             for (int build = 1; build <= 30; build++) {
-                boolean changes = build > 1 && random.nextInt(12) == 0;
+                boolean changes = random.nextInt(12) == 0;
                 double size = random.nextDouble(0.035, 0.06) * (random.nextInt(4) == 0 ? -1 : 1);
                 boolean vague = !changes && random.nextInt(8) == 0;
                 double change = changes ? size : random.nextDouble(-1, 1) * (vague ? 0.04 : 0.015);
@@ -124,6 +124,37 @@ class TrueTimesTest {
                         .isEqualTo(chain || moves != 9 ? List.of() : List.of(new Doubt(Reason.ENVIRONMENT, "c9")));
             }
         }
+    }
+
+    /** Two JDKs take turns in a chain, and a last result compares a build with a release on either. */
+    @Test
+    void aForkKeepsEveryStepAndMarksThoseOfAnotherJdk() throws IOException {
+        for (int seed = 0; seed < HISTORIES; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            lines.clear();
+            int slower = random.nextInt(7, 11);
+            int moves = random.nextInt(6, 15);
+            int last = slower + random.nextInt(4, 9);
+            for (int build = 1; build <= last; build++) {
+                add("c" + (build - 1), "c" + build, build == slower ? 0.3 : 0, 0.01, 6, jdk(build < moves ? 21 : 25));
+            }
+            add("c0", "c" + last, 0.3, 0.01, 6, jdk(random.nextBoolean() ? 21 : 25));
+
+            String measuredOn = slower < moves ? "21" : "25";
+            assertThat(curves())
+                    .as("seed %d", seed)
+                    .filteredOn(curve -> blamed(curve).anyMatch(("c" + slower)::equals))
+                    .isNotEmpty()
+                    .allMatch(curve -> curve.doubts().contains(new Doubt(Reason.BORROWED, "c" + slower))
+                            != curve.benchmark()
+                                    .params()
+                                    .getOrDefault("Java version", measuredOn)
+                                    .equals(measuredOn));
+        }
+    }
+
+    private static String jdk(int version) {
+        return "\"machine\":\"JDK " + version + "\"";
     }
 
     @Test
@@ -232,9 +263,13 @@ class TrueTimesTest {
                 environment));
     }
 
-    private Curve curve() throws IOException {
-        List<Curve> curves = ResultHistory.read(Files.write(folder.resolve("results.jsonl"), lines), MARGIN, _ -> true)
+    private List<Curve> curves() throws IOException {
+        return ResultHistory.read(Files.write(folder.resolve("results.jsonl"), lines), MARGIN, _ -> true)
                 .curves();
+    }
+
+    private Curve curve() throws IOException {
+        List<Curve> curves = curves();
         assertThat(curves).filteredOn(Curve::isTime).hasSize(1);
         return curves.getFirst();
     }

@@ -1,6 +1,7 @@
 package dev.drydock.regression.turns;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.Build;
@@ -18,10 +19,18 @@ class CommonBenchmarksTest {
         assertThat(common.notes()).containsExactly("only in old: A.b in mode avgt", "only in new: A.b in mode thrpt");
     }
 
+    @Test
+    void blamesNoPatternForWhatWasExcluded() {
+        FoundBenchmarks none =
+                new FoundBenchmarks(Side.of(new Build("new", List.of())), Map.of(), "", "", false, false, "A.a", true);
+
+        assertThatThrownBy(() -> CommonBenchmarks.of(List.of(none))).hasMessageContaining("change -e");
+    }
+
     private static FoundBenchmarks side(String name, String mode) {
         Map<Benchmark, FoundBenchmarks.Entry> entries = new LinkedHashMap<>();
         entries.put(new Benchmark("A.a", "avgt", new TreeMap<>()), new FoundBenchmarks.Entry(0, "", 0));
         entries.put(new Benchmark("A.b", mode, new TreeMap<>()), new FoundBenchmarks.Entry(1, "", 0));
-        return new FoundBenchmarks(Side.of(new Build(name, List.of())), entries, "", "", false, false, "");
+        return new FoundBenchmarks(Side.of(new Build(name, List.of())), entries, "", "", false, false, "", false);
     }
 }

@@ -136,6 +136,10 @@ final class BenchCounts {
         if (flags.has("e") && selection.isWholeFile() && accepted.all().stream().anyMatch(Counted::isScenario)) {
             text.note("warning: -e does not exclude scenarios; name those to check instead");
         }
+        if (!flags.ofWork().isEmpty()) {
+            text.note("warning: " + file + " does not record flags, so accept and check it with the same ones: "
+                    + Visible.of(flags.ofWork()));
+        }
         conflicting.forEach(name -> text.note("warning: " + file + " has conflicting lines for " + name
                 + ", and only the first counts; --accept removes the others"));
         List<MeasuredScenario> scenarios = scenarios();

@@ -1,6 +1,7 @@
 package dev.drydock.cli.bench;
 
 import dev.drydock.regression.Benchmark;
+import dev.drydock.regression.ProcessTurn;
 import dev.drydock.regression.history.Curve;
 import dev.drydock.regression.history.Doubt.Reason;
 import dev.drydock.regression.history.ResultHistory;
@@ -31,11 +32,13 @@ final class BenchHistoryCurves {
      */
     record Course(String label, List<Curve> curves, String newestStep) {
 
-        /** Curve to draw if there is space for only one: the time measured last, or else a count. */
+        /** Curve to draw if there is space for only one: the last time that is long enough for a step, or else a count. */
         Curve main() {
             return curves.stream()
                     .filter(Curve::isTime)
-                    .max(Comparator.comparing(curve -> curve.points().getLast().at()))
+                    .max(Comparator.comparingInt(
+                                    (Curve curve) -> Math.min(curve.points().size(), 2 * Steps.SHORTEST))
+                            .thenComparing(curve -> curve.points().getLast().at()))
                     .orElse(curves.getFirst());
         }
 
@@ -55,8 +58,18 @@ final class BenchHistoryCurves {
         /** Returns true if it has times, but not enough for any step. */
         boolean hasShortTimes() {
             return main().isTime()
-                    && main().steps().isEmpty()
-                    && main().points().size() < 2 * Steps.SHORTEST;
+                    && curves.stream()
+                            .filter(Curve::isTime)
+                            .allMatch(curve ->
+                                    curve.steps().isEmpty() && curve.points().size() < 2 * Steps.SHORTEST);
+        }
+
+        /** Returns true if a build changes the number of events. Its time is then that of one event. */
+        boolean changesEventsAt(String build) {
+            return curves.stream()
+                    .filter(curve -> curve.quantity().equals(ProcessTurn.EVENTS))
+                    .anyMatch(curve -> curve.steps().stream()
+                            .anyMatch(step -> curve.since(step).build().equals(build)));
         }
 
         /** Returns true if its steps may be wrong or incomplete. */
@@ -109,7 +122,9 @@ final class BenchHistoryCurves {
         List<Trends.Benchmark> benchmarks = courses.stream()
                 .map(course -> new Trends.Benchmark(
                         course.label,
-                        course.curves.stream().map(BenchHistoryCurves::curve).toList(),
+                        course.curves.stream()
+                                .map(curve -> curve(course, curve))
+                                .toList(),
                         doubts(course)))
                 .toList();
         return new Trends(Visible.of(name), history.results(), benchmarks, DrydockVersion.number());
@@ -122,7 +137,7 @@ final class BenchHistoryCurves {
                 .toList();
     }
 
-    private static Trends.Curve curve(Curve curve) {
+    private static Trends.Curve curve(Course course, Curve curve) {
         return new Trends.Curve(
                 BenchHistoryWords.title(curve),
                 curve.isTime(),
@@ -131,7 +146,7 @@ final class BenchHistoryCurves {
                                 new Trends.Point(Visible.of(point.build()), Visible.of(point.at()), point.value()))
                         .toList(),
                 curve.steps().stream()
-                        .map(step -> new Trends.Step(step.at(), BenchHistoryWords.of(curve, step)))
+                        .map(step -> new Trends.Step(step.at(), BenchHistoryWords.of(course, curve, step)))
                         .toList(),
                 curve.latest());
     }

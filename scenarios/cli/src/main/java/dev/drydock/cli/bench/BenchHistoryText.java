@@ -97,16 +97,17 @@ record BenchHistoryText(BenchHistoryCurves history, TextStyle style, boolean wra
         text.append('\n');
         for (Curve each : course.curves()) {
             each.steps()
-                    .forEach(step ->
-                            text.append(INDENT).append(sentence(each, step)).append('\n'));
+                    .forEach(step -> text.append(INDENT)
+                            .append(sentence(course, each, step))
+                            .append('\n'));
         }
         BenchHistoryWords.doubts(course)
                 .forEach(doubt -> text.append(INDENT).append(wrapped(doubt)).append('\n'));
         return text.toString();
     }
 
-    private String sentence(Curve curve, Step step) {
-        String lines = wrapped(BenchHistoryWords.of(curve, step));
+    private String sentence(BenchHistoryCurves.Course course, Curve curve, Step step) {
+        String lines = wrapped(BenchHistoryWords.of(course, curve, step));
         int end = wrapped(BenchHistoryWords.change(curve, step)).length();
         return style.of(step.after() > step.before() ? Status.BROKEN : Status.HELD, lines.substring(0, end))
                 + lines.substring(end);

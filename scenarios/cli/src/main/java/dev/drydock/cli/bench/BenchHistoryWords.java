@@ -30,11 +30,12 @@ final class BenchHistoryWords {
      * Describes a step, such as {@code slower by 10 % since b81d07e (2026-05-03, after 3f2a1c9)}. Both builds are
      * named, so that the commits between them can be listed.
      */
-    static String of(Curve curve, Step step) {
+    static String of(BenchHistoryCurves.Course course, Curve curve, Step step) {
         Point since = curve.since(step);
         String date = BenchHistoryCurves.date(since.at());
-        return change(curve, step) + " since " + Visible.of(since.build()) + " (" + date + (date.isEmpty() ? "" : ", ")
-                + "after " + Visible.of(curve.before(step).build()) + ")";
+        return change(curve, step) + (curve.isTime() && course.changesEventsAt(since.build()) ? " per event" : "")
+                + " since " + Visible.of(since.build()) + " (" + date + (date.isEmpty() ? "" : ", ") + "after "
+                + Visible.of(curve.before(step).build()) + ")";
     }
 
     /** Returns the words with which the description of a step begins. */
@@ -82,7 +83,8 @@ final class BenchHistoryWords {
             case GRADUAL -> "the change may have begun earlier";
             case UNLISTED -> "a measured change has too few results for a step";
             case CREEP -> "small changes have added up to more than the margin";
-            case ENVIRONMENT -> "the environment changed too, such as the JDK";
+            case BORROWED -> "its step was measured with another JDK or other flags";
+            case ENVIRONMENT -> "the JDK or something else changed besides the code";
         };
     }
 

@@ -87,8 +87,9 @@ record BenchSummary(
         List<String> parts = new ArrayList<>();
         long slower = verdicts(BuildVerdict.SLOWER);
         long unchecked = verdicts(BuildVerdict.NOT_CHECKED) + unmeasured().size();
-        if (unchecked < outcomes.size()) {
-            parts.add((slower == 0 ? "none" : slower) + " of " + (outcomes.size() - unchecked) + " slower");
+        long judged = outcomes.size() - unchecked - verdicts(BuildVerdict.OTHER_WORK);
+        if (judged > outcomes.stream().filter(Broken.class::isInstance).count()) {
+            parts.add((slower == 0 ? "none" : slower) + " of " + judged + " slower");
         }
         add(parts, verdicts(BuildVerdict.OTHER_WORK), "with different work");
         add(parts, compared().stream().filter(BenchSummary::allocatesMore).count(), "with more allocation");

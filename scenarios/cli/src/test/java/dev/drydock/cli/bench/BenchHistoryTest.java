@@ -229,6 +229,21 @@ public class BenchHistoryTest {
     }
 
     @Test
+    void aStepOfTimeSaysIfItIsPerEvent() throws Exception {
+        List<String> lines = new ArrayList<>();
+        for (int i = 0; i < 12; i++) {
+            String events = "\"counts\":{\"events\":{\"old\":1,\"new\":" + (i < 6 ? 1 : 4) + "}},\"bytes\":";
+            lines.add(line("A.a", i, i < 6 ? 0 : 0.5, 216).replace("\"bytes\":", events));
+        }
+        lines.add(line("A.a", 12, 0, 216).replace("v1", "v0"));
+        Files.write(file, lines);
+
+        print(List.of(), false);
+
+        assertThat(out.toString()).contains("slower by 50 % per event since c6").doesNotContain("time not checked");
+    }
+
+    @Test
     void thePageGivesASteadyCountAsLastMeasured() throws Exception {
         List<String> lines = new ArrayList<>();
         for (int i = 0; i < 12; i++) {
