@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -111,6 +112,21 @@ public record ComparedBenchmark(
             int morePairs) {
         public Change {
             pairs = List.copyOf(pairs);
+        }
+
+        /** Returns it with the newer build's time multiplied by a factor. The verdict stays. */
+        public Change times(double factor) {
+            UnaryOperator<Double> scaled = change -> (1 + change) * factor - 1;
+            return new Change(
+                    verdict,
+                    clock,
+                    scaled.apply(value),
+                    scaled.apply(low),
+                    scaled.apply(high),
+                    level,
+                    margin,
+                    pairs.stream().map(scaled).toList(),
+                    morePairs);
         }
     }
 

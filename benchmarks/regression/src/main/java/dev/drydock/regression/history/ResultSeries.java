@@ -6,6 +6,7 @@ import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.ComparedBenchmark.Change;
 import dev.drydock.regression.ComparedBenchmark.Count;
+import dev.drydock.regression.ProcessTurn;
 import dev.drydock.regression.history.Doubt.Reason;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,6 +33,9 @@ final class ResultSeries {
     /** The builds that were last measured with another JDK or other flags than the benchmark's name says. */
     private final Set<String> borrowed = new HashSet<>();
 
+    /** For each baseline that counts no events, those of its first result that does. */
+    private final Map<String, Double> firstEvents = new HashMap<>();
+
     ResultSeries(Benchmark benchmark) {
         this.benchmark = benchmark;
     }
@@ -45,6 +49,7 @@ final class ResultSeries {
         times.values()
                 .removeIf(time -> !(time.value() > -1 && Double.isFinite(time.value()))
                         || time.verdict() == BuildVerdict.NOT_CHECKED);
+        times.replaceAll((_, time) -> perEvent(time, oldBuild, result));
         times.forEach((quantity, time) -> ((TimeLevels)
                         quantities.computeIfAbsent(quantity, any -> TimeLevels.after(compared, benchmark)))
                 .add(comparison, result.at(), environment(result), time));
@@ -79,6 +84,16 @@ final class ResultSeries {
         Comparison last = compared.isEmpty() ? next : compared.getLast();
         Comparison own = last.oldBuild().equals(oldBuild) && last.newBuild().equals(newBuild) ? last : next;
         return at.isEmpty() ? own : repeated.computeIfAbsent(List.of(oldBuild, newBuild, at), _ -> own);
+    }
+
+    /**
+     * A comparison divides times by their events only if both builds count them. Otherwise the first result against the baseline
+     * takes its place, so that a curve has one unit.
+     */
+    private Change perEvent(Change time, String baseline, ComparedBenchmark result) {
+        double events = result.onlyNew().getOrDefault(ProcessTurn.EVENTS, 0.0);
+        double first = events > 0 ? firstEvents.computeIfAbsent(baseline, _ -> events) : events;
+        return first == events ? time : time.times(first / events);
     }
 
     /** Names what may change the ratio of two builds' times. Releases before 0.6.0 timed them differently. */

@@ -6,6 +6,7 @@ import dev.drydock.stats.Steps;
 import dev.drydock.stats.Steps.Step;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +50,10 @@ final class TimeDoubts {
             return direct && decided;
         }
 
+        private double level() {
+            return baseline.level * (1 + time.value());
+        }
+
         /** Returns half of its interval, as a share of its time. */
         double reach() {
             return time.pairs().size() == 1
@@ -84,11 +89,37 @@ final class TimeDoubts {
                 about(step, results).ifPresent(doubts::add);
             }
         }
+        doubts.addAll(aboutBaselines(results, margin));
         List<Result> dropped = results.stream()
                 .filter(result -> result.direct && result.dropped)
                 .toList();
         Creep.in(dropped.stream().map(Result::time).toList(), margin)
                 .forEach(at -> doubts.add(new Doubt(Reason.CREEP, dropped.get(at).build)));
+        return doubts;
+    }
+
+    /**
+     * Checks each move to another baseline, whether or not it makes a step. All later levels rest on that build's one result, which
+     * must not stand out where its environment does.
+     */
+    private static List<Doubt> aboutBaselines(List<Result> results, double margin) {
+        List<Doubt> doubts = new ArrayList<>();
+        Map<String, Integer> places = new HashMap<>();
+        for (int at = 1; at < results.size(); at++) {
+            places.put(results.get(at - 1).build, at - 1);
+            Result result = results.get(at);
+            Integer place = places.get(result.baseline.build);
+            if (place == null || result.baseline.build.equals(results.get(at - 1).baseline.build)) {
+                continue;
+            }
+            Result baseline = results.get(place);
+            // The build before is the one to compare it with, unless its own result has done that.
+            Result other = results.get(!result.direct ? at - 1 : baseline.direct ? place : Math.max(0, place - 1));
+            if (!baseline.environment.equals(other.environment)
+                    && Math.abs(baseline.level() / other.level() - 1) > margin) {
+                doubts.add(new Doubt(Reason.ENVIRONMENT, result.direct ? baseline.build : result.build));
+            }
+        }
         return doubts;
     }
 

@@ -3,6 +3,7 @@ package dev.drydock.regression.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.regression.history.Doubt.Reason;
+import dev.drydock.stats.Steps.Step;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -155,6 +156,52 @@ class TrueTimesTest {
 
     private static String jdk(int version) {
         return "\"machine\":\"JDK " + version + "\"";
+    }
+
+    /** On a second machine, all builds differ from the first release by some factor. Any result may run there, and any be the next baseline. */
+    @Test
+    void noLevelFromAnotherMachineMakesOrHidesAFirmStep() throws IOException {
+        int firm = 0;
+        for (int seed = 0; seed < HISTORIES; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            lines.clear();
+            int release = random.nextInt(6, 16);
+            int elsewhere = random.nextBoolean() ? release : random.nextInt(2, 16);
+            double factor = random.nextBoolean() ? 1.15 : 1 / 1.15;
+            boolean slower = random.nextBoolean();
+            for (int build = 1; build <= 30; build++) {
+                double change = build == elsewhere ? factor - 1 : build > 15 && slower ? 0.15 : 0;
+                String machine = build == elsewhere ? USUAL.replace("EPYC", "Xeon") : USUAL;
+                add(build <= 15 ? "v1" : "c" + release, "c" + build, change, 0.01, 6, machine);
+            }
+
+            if (!curve().unsettled()) {
+                firm++;
+                assertThat(blamed(curve())).as("seed %d", seed).isEqualTo(slower ? List.of("c16") : List.of());
+            }
+        }
+        assertThat(firm).isGreaterThan(HISTORIES / 5);
+    }
+
+    /** The first release counts no events, and the second does. */
+    @ParameterizedTest
+    @CsvSource({"2, 2", "0.5, 0.75", "0.5, 1", "1, 1.5"})
+    void timesArePerEventWhicheverBaselineCountsThem(double events, double time) throws IOException {
+        for (int build = 1; build <= 24; build++) {
+            double now = 100 * (build < 9 ? 1 : events);
+            String counted = build <= 16
+                    ? ",\"onlyNew\":{\"events\":" + now + "}"
+                    : ",\"counts\":{\"events\":{\"old\":" + now + ",\"new\":" + now + "}}";
+            add(
+                    build <= 16 ? "v1" : "c16",
+                    "c" + build,
+                    build >= 9 && build <= 16 ? time - 1 : 0,
+                    0.01,
+                    6,
+                    USUAL + counted);
+        }
+
+        assertThat(curve().steps()).isEqualTo(time == events ? List.of() : List.of(new Step(8, 1, time / events)));
     }
 
     @Test

@@ -137,8 +137,8 @@ final class BenchCounts {
             text.note("warning: -e does not exclude scenarios; name those to check instead");
         }
         if (!flags.ofWork().isEmpty()) {
-            text.note("warning: " + file + " does not record flags, so accept and check it with the same ones: "
-                    + Visible.of(flags.ofWork()));
+            text.note("warning: " + file
+                    + " does not record flags such as -t or -jvmArgs, so accept and check it with the same ones");
         }
         conflicting.forEach(name -> text.note("warning: " + file + " has conflicting lines for " + name
                 + ", and only the first counts; --accept removes the others"));

@@ -4,6 +4,7 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.scenario.text.Nearest;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -220,14 +221,16 @@ final class BenchFlags {
         return Stream.concat(
                         Stream.of("t", "tg", "bs", "opi")
                                 .flatMap(name -> value(name).map(value -> "-" + name + " " + value).stream()),
-                        // Paths and commands in options are not for a shared file.
-                        jvmArguments().stream()
-                                .filter(option -> option.startsWith("-X"))
-                                .map(option -> option.matches("[\\w:+=.-]*")
-                                        ? option
-                                        : "-X#" + Integer.toHexString(option.hashCode()))
-                                .sorted())
+                        jvmArguments().stream().map(BenchFlags::shareable).sorted())
                 .collect(Collectors.joining(" "));
+    }
+
+    /** Paths, commands and secrets are not for a shared file, so they become a checksum. That of a property is too short to guess it. */
+    private static String shareable(String option) {
+        if (!option.startsWith("-X")) {
+            return "-jvmArgs#" + HexFormat.of().toHexDigits((short) option.hashCode());
+        }
+        return option.matches("[\\w:+=.-]*") ? option : "-X#" + Integer.toHexString(option.hashCode());
     }
 
     /** All flags as typed, except these. */

@@ -78,6 +78,8 @@ class BenchFlagsTest {
     void onlyFlagsThatChangeTheWorkAreSaved() {
         assertThat(flags("-opi=5", "-f", "3", "-jvmArgs", "-Xmx1g -Dtoken=secret -Xlog:gc:/tmp/7", "-t4")
                         .ofWork())
-                .matches("-t 4 -opi 5 -X#\\p{XDigit}+ -Xmx1g");
+                .matches("-t 4 -opi 5 -X#\\p{XDigit}+ -Xmx1g -jvmArgs#\\p{XDigit}{4}");
+        assertThat(flags("-jvmArgs", "-Dn=64").ofWork())
+                .isNotEqualTo(flags("-jvmArgs", "-Dn=128").ofWork());
     }
 }
