@@ -84,7 +84,7 @@ final class BenchHistoryWords {
             case UNLISTED -> "a measured change has too few results for a step";
             case CREEP -> "small changes have added up to more than the margin";
             case BORROWED -> "its step was measured with another JDK or other flags";
-            case ENVIRONMENT -> "the JDK or something else changed besides the code";
+            case ENVIRONMENT -> "the environment changed, such as the JDK";
         };
     }
 
