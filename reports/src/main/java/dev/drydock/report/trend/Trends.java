@@ -13,8 +13,16 @@ import java.util.Optional;
  * @param version of Drydock
  */
 public record Trends(String name, int results, List<Benchmark> benchmarks, String version) {
+    /** Length of the date in an ISO timestamp. */
+    private static final int DATE = 10;
+
     public Trends {
         benchmarks = List.copyOf(benchmarks);
+    }
+
+    /** Returns the date of a time in ISO 8601, which may be empty. */
+    public static String date(String at) {
+        return at.length() > DATE ? at.substring(0, DATE) : at;
     }
 
     /**
@@ -51,7 +59,7 @@ public record Trends(String name, int results, List<Benchmark> benchmarks, Strin
      */
     public record Point(String build, String at, double value) {
         String date() {
-            return at.replaceFirst("T.*", "");
+            return Trends.date(at);
         }
     }
 

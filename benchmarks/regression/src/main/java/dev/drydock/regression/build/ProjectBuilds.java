@@ -189,14 +189,13 @@ final class ProjectBuilds {
         try {
             found = BenchmarkJars.find(folder, shown, before, jar);
         } catch (InputException | EnvironmentException e) {
-            if (e instanceof NoBenchmarksException
-                    && jar.isEmpty()
-                    && named().isPresent()
-                    && options.command().isPresent()) {
-                throw new InputException("To build " + shown + ", --jar must be inside the checkout, not "
-                        + named().get() + ". Let --build write it there.");
-            }
             if (jar.isEmpty()) {
+                if (e instanceof NoBenchmarksException
+                        && named().isPresent()
+                        && options.command().isPresent()) {
+                    throw new InputException("To build " + shown + ", --jar must be inside the checkout, not "
+                            + named().get() + ". Let --build write it there.");
+                }
                 throw e instanceof SeveralJarsException several ? withChoices(several) : e;
             }
             String message =

@@ -18,9 +18,6 @@ import java.util.stream.Stream;
 
 /** Curves of a history, grouped by benchmark; those with the newest steps come first. */
 final class BenchHistoryCurves {
-    /** Length of the date in an ISO timestamp. */
-    private static final int DATE = 10;
-
     private final ResultHistory history;
     private final BenchLabels labels;
     private final List<Course> courses = new ArrayList<>();
@@ -114,7 +111,7 @@ final class BenchHistoryCurves {
     }
 
     static String date(String at) {
-        return Visible.of(at.length() > DATE ? at.substring(0, DATE) : at);
+        return Visible.of(Trends.date(at));
     }
 
     /** Converts the curves for the HTML page. */
