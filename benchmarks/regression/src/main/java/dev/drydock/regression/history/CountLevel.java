@@ -1,9 +1,7 @@
 package dev.drydock.regression.history;
 
 import dev.drydock.regression.AllocatedBytes;
-import dev.drydock.regression.ComparedBenchmark.Conditions;
 import dev.drydock.regression.ComparedBenchmark.Count;
-import dev.drydock.regression.OldBytes;
 import dev.drydock.regression.history.Curve.Point;
 
 /**
@@ -12,7 +10,7 @@ import dev.drydock.regression.history.Curve.Point;
  * @param point has the value on the scale
  * @param baseline the index of the level that it was compared with
  */
-record CountLevel(Point point, Counted result, int baseline, Environment environment) {
+record CountLevel(Point point, Counted result, int baseline, Scaling scaling) {
     /** Values on a scale are products, which can have rounding errors. */
     private static final double ROUNDING = 1e-12;
 
@@ -28,7 +26,7 @@ record CountLevel(Point point, Counted result, int baseline, Environment environ
             String oldBuild,
             String newBuild,
             String at,
-            Conditions conditions,
+            Environment environment,
             Count count,
             double margin,
             double tolerance,
@@ -41,9 +39,7 @@ record CountLevel(Point point, Counted result, int baseline, Environment environ
 
         /** Returns true if it has the JDK and the flags of another result, and Drydock counted both in the same way. */
         boolean isUnder(Counted other) {
-            return conditions.equals(other.conditions)
-                    && count.withJmh() == other.count.withJmh()
-                    && (!count.withJmh() || OldBytes.lacksBursts(at) == OldBytes.lacksBursts(other.at));
+            return environment.equals(other.environment);
         }
 
         /** Returns true if their counts can be compared as they are. */
@@ -54,7 +50,7 @@ record CountLevel(Point point, Counted result, int baseline, Environment environ
         /** Returns it as a comparison with the newer build of an earlier result. */
         Counted since(Counted earlier) {
             Count change = new Count(earlier.count.after(), count.after());
-            return new Counted(earlier.newBuild, newBuild, at, conditions, change, margin, tolerance, few, false);
+            return new Counted(earlier.newBuild, newBuild, at, environment, change, margin, tolerance, few, false);
         }
 
         boolean isFirm() {
@@ -74,7 +70,7 @@ record CountLevel(Point point, Counted result, int baseline, Environment environ
      * @param measured its count in this environment
      * @param stray smaller counts and differences are no basis for a ratio
      */
-    record Environment(double scaled, double measured, double stray) {
+    record Scaling(double scaled, double measured, double stray) {
         double toScale(double count) {
             return convert(count, measured, scaled);
         }
@@ -113,7 +109,7 @@ record CountLevel(Point point, Counted result, int baseline, Environment environ
 
     /** Returns what a value of the scale would have been counted as in this result. Unlike a counter, bytes are never negative. */
     double counted(double value) {
-        double count = value == value() && !count().chance() ? count().after() : environment.toCount(value);
+        double count = value == value() && !count().chance() ? count().after() : scaling.toCount(value);
         return tolerance() == 0 ? count : Math.max(0, count);
     }
 }

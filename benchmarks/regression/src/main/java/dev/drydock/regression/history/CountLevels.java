@@ -5,7 +5,7 @@ import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.ComparedBenchmark.Count;
 import dev.drydock.regression.history.CountLevel.Counted;
-import dev.drydock.regression.history.CountLevel.Environment;
+import dev.drydock.regression.history.CountLevel.Scaling;
 import dev.drydock.regression.history.Curve.Point;
 import dev.drydock.regression.history.Doubt.Reason;
 import java.util.ArrayList;
@@ -57,7 +57,7 @@ final class CountLevels implements Levels {
                     count != null ? comparison.oldBuild() : NO_BASELINE,
                     comparison.newBuild(),
                     result.at(),
-                    result.conditions(),
+                    Environment.of(known, result),
                     known,
                     bytes ? margin : 0,
                     bytes ? AllocatedBytes.margin(benchmark, known) : 0,
@@ -123,14 +123,14 @@ final class CountLevels implements Levels {
         double before = hasMoved(old.result(), result, noise)
                 ? result.count().before()
                 : old.count().after();
-        Environment environment = new Environment(old.value(), before, result.stray());
-        double value = environment.toScale(result.count().after());
+        Scaling scaling = new Scaling(old.value(), before, result.stray());
+        double value = scaling.toScale(result.count().after());
         if (result.count().chance()) {
             // The count may be anywhere between those of the two builds, so the curve moves no further than it must.
             value = Math.clamp(scale.getLast().value(), Math.min(old.value(), value), Math.max(old.value(), value));
         }
         Point point = new Point(result.newBuild(), result.at(), value);
-        append(baseline.reference, new CountLevel(point, result, baseline.index, environment));
+        append(baseline.reference, new CountLevel(point, result, baseline.index, scaling));
     }
 
     /** Returns the older build of a result as the first level of a scale. */
@@ -146,14 +146,14 @@ final class CountLevels implements Levels {
                 result.oldBuild(),
                 result.oldBuild(),
                 result.at(),
-                result.conditions(),
+                result.environment(),
                 new Count(before, before, count.mean(), 0, false, forks, count.withJmh()),
                 result.margin(),
                 result.tolerance(),
                 result.few(),
                 result.timed());
         return new CountLevel(
-                new Point(result.oldBuild(), "", before), own, 0, new Environment(before, before, result.stray()));
+                new Point(result.oldBuild(), "", before), own, 0, new Scaling(before, before, result.stray()));
     }
 
     /**

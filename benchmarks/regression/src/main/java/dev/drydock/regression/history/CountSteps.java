@@ -90,8 +90,7 @@ final class CountSteps {
 
     /** Returns true if a result's baseline had already left the level, within a wider tolerance. That is not this build's change. */
     private boolean wasTolerated(CountLevel next) {
-        return next.baseline() >= since
-                && differs(level, next, next.environment().scaled());
+        return next.baseline() >= since && differs(level, next, next.scaling().scaled());
     }
 
     /** Returns true if a result has the count of the current level, so that only the noise between them has moved it. */
@@ -140,7 +139,7 @@ final class CountSteps {
         if (dependsOnEnvironment(at, listed)) {
             return Optional.of(Reason.ENVIRONMENT);
         }
-        boolean atBaseline = !differs(level, next, next.environment().scaled());
+        boolean atBaseline = !differs(level, next, next.scaling().scaled());
         boolean sameBuild =
                 next.point().build().equals(scale.get(at - 1).point().build());
         return next.count().chance()
@@ -168,7 +167,7 @@ final class CountSteps {
         }
         // Even a little scaling may have carried a change over its tolerance.
         double tolerance = tolerance(at - 1, next) * (listed ? LITTLE : 1);
-        return DoubleStream.of(next.environment().scaled(), previous.value())
+        return DoubleStream.of(next.scaling().scaled(), previous.value())
                 .anyMatch(value -> CountLevel.isStep(previous.counted(value), next.counted(value), tolerance));
     }
 

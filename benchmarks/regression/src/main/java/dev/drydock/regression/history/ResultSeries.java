@@ -5,7 +5,6 @@ import dev.drydock.regression.BuildNames;
 import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.ComparedBenchmark.Change;
-import dev.drydock.regression.ComparedBenchmark.Count;
 import dev.drydock.regression.ProcessTurn;
 import dev.drydock.regression.history.Doubt.Reason;
 import java.util.ArrayList;
@@ -52,7 +51,7 @@ final class ResultSeries {
         times.replaceAll((_, time) -> perEvent(time, oldBuild, result));
         times.forEach((quantity, time) -> ((TimeLevels)
                         quantities.computeIfAbsent(quantity, any -> TimeLevels.after(compared, benchmark)))
-                .add(comparison, result.at(), environment(result), time));
+                .add(comparison, result.at(), Environment.ofTimes(result), time));
         compared.add(comparison);
         Stream.concat(result.counts().keySet().stream(), result.onlyNew().keySet().stream())
                 .forEach(name -> quantities.computeIfAbsent(
@@ -94,12 +93,6 @@ final class ResultSeries {
         double events = result.onlyNew().getOrDefault(ProcessTurn.EVENTS, 0.0);
         double first = events > 0 ? firstEvents.computeIfAbsent(baseline, _ -> events) : events;
         return first == events ? time : time.times(first / events);
-    }
-
-    /** Names what may change the ratio of two builds' times. Releases before 0.6.0 timed them differently. */
-    private static String environment(ComparedBenchmark result) {
-        boolean old = result.counts().values().stream().anyMatch(Count::withJmh);
-        return result.machine() + "\n" + result.flags() + "\n" + old;
     }
 
     /** Returns the curves of all quantities. The first has a doubt if other benchmarks went on after the last result. */

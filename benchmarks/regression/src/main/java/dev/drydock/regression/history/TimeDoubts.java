@@ -24,14 +24,15 @@ final class TimeDoubts {
     /**
      * The older build of a result.
      *
+     * @param drawn the value from which the points of later builds start
+     * @param level the same without the doubtful changes before it
      * @param reach the share by which its level may be wrong, because it rests on one result
      */
-    record Baseline(String build, double level, double reach) {}
+    record Baseline(String build, double drawn, double level, double reach) {}
 
     /**
      * A result on a scale.
      *
-     * @param environment its machine, JDK and flags
      * @param baseline its older build
      * @param direct whether that is the build of the previous result
      * @param decided whether it proves that its builds differ
@@ -40,7 +41,7 @@ final class TimeDoubts {
     record Result(
             String build,
             Change time,
-            String environment,
+            Environment environment,
             Baseline baseline,
             boolean direct,
             boolean decided,
@@ -144,7 +145,7 @@ final class TimeDoubts {
                 : Optional.empty();
     }
 
-    private static List<String> environments(List<Result> results) {
+    private static List<Environment> environments(List<Result> results) {
         return results.stream().map(Result::environment).toList();
     }
 }

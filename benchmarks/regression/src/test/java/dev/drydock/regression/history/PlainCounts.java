@@ -1,9 +1,8 @@
 package dev.drydock.regression.history;
 
-import dev.drydock.regression.ComparedBenchmark.Conditions;
 import dev.drydock.regression.ComparedBenchmark.Count;
 import dev.drydock.regression.history.CountLevel.Counted;
-import dev.drydock.regression.history.CountLevel.Environment;
+import dev.drydock.regression.history.CountLevel.Scaling;
 import dev.drydock.regression.history.Curve.Point;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
@@ -21,17 +20,14 @@ final class PlainCounts {
                             "c" + old,
                             "c" + at,
                             "",
-                            new Conditions("", 25),
+                            PlainTimes.ENVIRONMENT,
                             new Count(counts[old], counts[at]),
                             margin,
                             margin,
                             false,
                             true);
                     return new CountLevel(
-                            new Point("c" + at, "", counts[at]),
-                            result,
-                            old,
-                            new Environment(counts[old], counts[old], 0));
+                            new Point("c" + at, "", counts[at]), result, old, new Scaling(counts[old], counts[old], 0));
                 })
                 .toList());
     }

@@ -88,7 +88,7 @@ class StepErrorsTest {
             levels.add(
                     new Comparison("v1", "c" + i, 0),
                     "",
-                    "",
+                    PlainTimes.ENVIRONMENT,
                     new Change(verdict, "cpu", change, change - reach, change + reach, 0.99, MARGIN, pairs, 0));
         }
         return levels.curves(Curve.TIME, MARGIN).getFirst();
