@@ -2,6 +2,7 @@ package dev.drydock.regression.history;
 
 import dev.drydock.stats.Samples;
 import dev.drydock.stats.Steps.Step;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -27,10 +28,7 @@ final class NoisyCount {
     /** Returns the clear changes on a scale, unless the count is exact. Takes the steps that an exact count would have. */
     static Optional<List<Step>> steps(List<CountLevel> scale, List<Step> exact) {
         // Only falls are evidence of noise, so that a further regression cannot hide the earlier ones.
-        List<Step> falls = IntStream.range(1, exact.size())
-                .filter(i -> fallsBack(exact.get(i - 1), exact.get(i)))
-                .mapToObj(exact::get)
-                .toList();
+        List<Step> falls = fallsBack(exact);
         if (falls.size() < FEWEST_FALLS || OFTEN * falls.size() <= scale.size()) {
             return Optional.empty();
         }
@@ -55,11 +53,20 @@ final class NoisyCount {
                 .toList();
     }
 
-    /** Returns true if a step undoes most of a rise. */
-    private static boolean fallsBack(Step rise, Step next) {
-        return rise.after() > rise.before()
-                && next.after() < (rise.before() + rise.after()) / 2
-                && next.after() < next.before();
+    /** Returns the falls that undo most of the latest rise, alone or with those before them. */
+    private static List<Step> fallsBack(List<Step> steps) {
+        List<Step> falls = new ArrayList<>();
+        Optional<Step> rise = Optional.empty();
+        for (Step step : steps) {
+            if (step.after() > step.before()) {
+                rise = Optional.of(step);
+            } else if (rise.isPresent()
+                    && step.after() < (rise.get().before() + rise.get().after()) / 2) {
+                falls.add(new Step(step.at(), Math.max(step.before(), rise.get().after()), step.after()));
+                rise = Optional.empty();
+            }
+        }
+        return falls;
     }
 
     /** Searches a part of a count. Falls after its end say how noisy it is only if there are too few before. */
