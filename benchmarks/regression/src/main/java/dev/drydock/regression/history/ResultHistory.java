@@ -16,17 +16,22 @@ import java.util.function.Predicate;
 /**
  * History of benchmarks from a results file: a curve for each quantity of each benchmark, with its steps.
  *
- * @param curves by benchmark; for each one first the times, then the counts by name
+ * @param benchmarks by name; only those with a curve
  * @param results number of results
  * @param warning about skipped lines
  */
-public record ResultHistory(List<Curve> curves, int results, Optional<String> warning) {
+public record ResultHistory(List<BenchmarkHistory> benchmarks, int results, Optional<String> warning) {
     private static final Comparator<Benchmark> ORDER = Comparator.comparing(Benchmark::name)
             .thenComparing(Benchmark::mode)
             .thenComparing(benchmark -> benchmark.params().toString());
 
     public ResultHistory {
-        curves = List.copyOf(curves);
+        benchmarks = List.copyOf(benchmarks);
+    }
+
+    /** Returns the curves of all benchmarks. */
+    public List<Curve> curves() {
+        return benchmarks.stream().flatMap(each -> each.curves().stream()).toList();
     }
 
     /**
@@ -41,16 +46,17 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
         Optional<String> warning = ResultFile.read(file, collector::add);
         Map<Integer, List<Benchmark>> forked = collector.forked();
         if (!forked.isEmpty()) {
-            // Rare, and only known at the end.
+            // Rare, and only known at the end. Nothing is kept from the first pass, because the file may have grown.
             collector = new Collector(wanted, forked);
             warning = ResultFile.read(file, collector::add);
         }
         LaterBuilds later = collector.later;
-        List<Curve> curves =
+        List<BenchmarkHistory> benchmarks =
                 collector.series.entrySet().stream().sorted(Map.Entry.comparingByKey(ORDER)).toList().parallelStream()
-                        .flatMap(each -> each.getValue().curves(margin, later))
+                        .map(each -> each.getValue().history(margin, later))
+                        .filter(each -> !each.curves().isEmpty())
                         .toList();
-        return new ResultHistory(curves, collector.results, warning);
+        return new ResultHistory(benchmarks, collector.results, warning);
     }
 
     private static final class Collector {

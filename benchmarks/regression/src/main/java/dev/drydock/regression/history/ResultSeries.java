@@ -5,6 +5,7 @@ import dev.drydock.regression.BuildNames;
 import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.ComparedBenchmark.Change;
+import dev.drydock.regression.ComparedBenchmark.Count;
 import dev.drydock.regression.ProcessTurn;
 import dev.drydock.regression.history.Doubt.Reason;
 import java.util.ArrayList;
@@ -34,6 +35,8 @@ final class ResultSeries {
 
     /** For each baseline that counts no events, those of its first result that does. */
     private final Map<String, Double> firstEvents = new HashMap<>();
+
+    private boolean perEvent;
 
     ResultSeries(Benchmark benchmark) {
         this.benchmark = benchmark;
@@ -92,25 +95,29 @@ final class ResultSeries {
     private Change perEvent(Change time, String baseline, ComparedBenchmark result) {
         double events = result.onlyNew().getOrDefault(ProcessTurn.EVENTS, 0.0);
         double first = events > 0 ? firstEvents.computeIfAbsent(baseline, _ -> events) : events;
+        Count counted = result.counts().getOrDefault(ProcessTurn.EVENTS, new Count(first, events));
+        perEvent |= counted.before() != counted.after() && Math.min(counted.before(), counted.after()) > 0;
         return first == events ? time : time.times(first / events);
     }
 
     /** Returns the curves of all quantities. The first has a doubt if other benchmarks went on after the last result. */
-    Stream<Curve> curves(double margin, LaterBuilds later) {
+    BenchmarkHistory history(double margin, LaterBuilds later) {
         List<Curve> all = new ArrayList<>();
         quantities.forEach((quantity, levels) -> {
-            List<Curve> curves = levels.curves(quantity, margin);
-            all.add(curves.getFirst());
-            curves.stream().skip(1).map(Curve::unlinked).forEach(all::add);
+            List<Curve> own = levels.curves(quantity, margin);
+            all.add(own.getFirst());
+            own.stream().skip(1).map(Curve::unlinked).forEach(all::add);
         });
         later.after(compared.stream().map(Comparison::newBuild).toList())
                 .filter(_ -> !all.isEmpty())
                 .ifPresent(build -> all.set(0, all.getFirst().with(List.of(new Doubt(Reason.MISSING, build)))));
-        return all.stream()
+        List<Curve> curves = all.stream()
                 .map(curve -> curve.with(curve.steps().stream()
                         .map(step -> curve.since(step).build())
                         .filter(borrowed::contains)
                         .map(build -> new Doubt(Reason.BORROWED, build))
-                        .toList()));
+                        .toList()))
+                .toList();
+        return new BenchmarkHistory(benchmark, curves, perEvent);
     }
 }

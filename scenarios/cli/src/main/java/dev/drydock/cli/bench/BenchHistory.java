@@ -50,11 +50,11 @@ record BenchHistory(Path file, List<String> patterns, double margin, boolean jso
         BenchHistoryCurves curves = new BenchHistoryCurves(history);
         if (json) {
             out.print(BenchHistoryJson.of(history));
-            curves.courses().stream()
-                    .filter(course -> course.hasTooFew() || course.hasShortTimes())
-                    .forEach(course -> {
-                        err.println("warning: " + course.label() + " has too few results to show every step");
-                        BenchHistoryWords.doubts(course).forEach(doubt -> err.println("    " + doubt));
+            curves.benchmarks().stream()
+                    .filter(own -> own.hasTooFew() || own.hasShortTimes())
+                    .forEach(own -> {
+                        err.println("warning: " + curves.label(own) + " has too few results to show every step");
+                        BenchHistoryWords.doubts(own).forEach(doubt -> err.println("    " + doubt));
                     });
         } else {
             Screen screen = new Screen(style);

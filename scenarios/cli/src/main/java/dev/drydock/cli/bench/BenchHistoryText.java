@@ -3,6 +3,7 @@ package dev.drydock.cli.bench;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Verdict.Status;
+import dev.drydock.regression.history.BenchmarkHistory;
 import dev.drydock.regression.history.Curve;
 import dev.drydock.regression.history.Curve.Point;
 import dev.drydock.report.block.Listing;
@@ -27,17 +28,17 @@ record BenchHistoryText(BenchHistoryCurves history, TextStyle style, boolean wra
 
     /** Adds the history; a short screen begins with the benchmarks that have steps, then those that may. */
     void describe(Screen screen) {
-        List<String> stepped = history.courses().stream()
-                .filter(BenchHistoryCurves.Course::hasSteps)
+        List<String> stepped = history.benchmarks().stream()
+                .filter(BenchmarkHistory::hasSteps)
                 .map(this::lines)
                 .toList();
-        List<String> flat = history.courses().stream()
-                .filter(course -> !course.hasSteps())
-                .sorted(Comparator.comparing(course -> !course.hasTooFew()))
+        List<String> flat = history.benchmarks().stream()
+                .filter(own -> !own.hasSteps())
+                .sorted(Comparator.comparing(own -> !own.hasTooFew()))
                 .map(this::lines)
                 .toList();
-        long few = history.courses().stream()
-                .filter(BenchHistoryCurves.Course::hasTooFew)
+        long few = history.benchmarks().stream()
+                .filter(BenchmarkHistory::hasTooFew)
                 .count();
         screen.add(Need.ESSENTIAL, heading())
                 .shortly(Listing.lines(
@@ -54,15 +55,15 @@ record BenchHistoryText(BenchHistoryCurves history, TextStyle style, boolean wra
                 "",
                 Stream.concat(flat.stream(), stepped.reversed().stream()).toList(),
                 Stream.concat(stepped.stream(), flat.stream()).toList());
-        if (history.courses().stream().anyMatch(BenchHistoryCurves.Course::needsMoreTimes)) {
+        if (history.benchmarks().stream().anyMatch(BenchmarkHistory::needsMoreTimes)) {
             screen.add(Need.MAIN, Console.wrapped(BenchHistoryWords.MORE_TIMES, ""));
         }
     }
 
     private String heading() {
-        int benchmarks = history.courses().size();
-        List<String> dates = history.courses().stream()
-                .flatMap(course -> course.curves().stream())
+        int benchmarks = history.benchmarks().size();
+        List<String> dates = history.benchmarks().stream()
+                .flatMap(own -> own.curves().stream())
                 .flatMap(curve -> curve.points().stream())
                 .map(Point::at)
                 .filter(at -> !at.isEmpty())
@@ -76,38 +77,39 @@ record BenchHistoryText(BenchHistoryCurves history, TextStyle style, boolean wra
                 + span;
     }
 
-    private String lines(BenchHistoryCurves.Course course) {
+    private String lines(BenchmarkHistory own) {
         int room = style.width() - history.labelWidth() - 2 * GAP.length() - FLAT.length();
         boolean beside = room >= SHORTEST_CURVE;
         int width = Math.min(
                 MAX_CURVE_LENGTH, beside ? room : style.width() - INDENT.length() - GAP.length() - FLAT.length());
-        int longest = history.courses().stream()
+        int longest = history.benchmarks().stream()
                 .mapToInt(each -> each.main().points().size())
                 .max()
                 .orElse(0);
         width = Math.min(width, longest);
-        StringBuilder text = new StringBuilder(course.label());
-        text.append(beside ? " ".repeat(history.labelWidth() - course.label().length()) + GAP : "\n" + INDENT);
+        StringBuilder text = new StringBuilder(history.label(own));
+        text.append(
+                beside ? " ".repeat(history.labelWidth() - history.label(own).length()) + GAP : "\n" + INDENT);
         String curve = BenchHistoryCurve.of(
-                course.main().points().stream().mapToDouble(Point::value).toArray(), width, style.blocks());
+                own.main().points().stream().mapToDouble(Point::value).toArray(), width, style.blocks());
         text.append(curve);
-        if (!course.hasSteps() || course.hasTooFew()) {
-            text.append(" ".repeat(width - curve.length())).append(GAP).append(course.hasTooFew() ? FEW : FLAT);
+        if (!own.hasSteps() || own.hasTooFew()) {
+            text.append(" ".repeat(width - curve.length())).append(GAP).append(own.hasTooFew() ? FEW : FLAT);
         }
         text.append('\n');
-        for (Curve each : course.curves()) {
+        for (Curve each : own.curves()) {
             each.steps()
                     .forEach(step -> text.append(INDENT)
-                            .append(sentence(course, each, step))
+                            .append(sentence(own, each, step))
                             .append('\n'));
         }
-        BenchHistoryWords.doubts(course)
+        BenchHistoryWords.doubts(own)
                 .forEach(doubt -> text.append(INDENT).append(wrapped(doubt)).append('\n'));
         return text.toString();
     }
 
-    private String sentence(BenchHistoryCurves.Course course, Curve curve, Step step) {
-        String lines = wrapped(BenchHistoryWords.of(course, curve, step));
+    private String sentence(BenchmarkHistory own, Curve curve, Step step) {
+        String lines = wrapped(BenchHistoryWords.of(own, curve, step));
         int end = wrapped(BenchHistoryWords.change(curve, step)).length();
         return style.of(step.after() > step.before() ? Status.BROKEN : Status.HELD, lines.substring(0, end))
                 + lines.substring(end);

@@ -2,6 +2,7 @@ package dev.drydock.cli.bench;
 
 import dev.drydock.protocol.text.ListText;
 import dev.drydock.regression.AllocatedBytes;
+import dev.drydock.regression.history.BenchmarkHistory;
 import dev.drydock.regression.history.Curve;
 import dev.drydock.regression.history.Curve.Point;
 import dev.drydock.regression.history.Doubt.Reason;
@@ -30,10 +31,10 @@ final class BenchHistoryWords {
      * Describes a step, such as {@code slower by 10 % since b81d07e (2026-05-03, after 3f2a1c9)}. Both builds are
      * named, so that the commits between them can be listed.
      */
-    static String of(BenchHistoryCurves.Course course, Curve curve, Step step) {
+    static String of(BenchmarkHistory own, Curve curve, Step step) {
         Point since = curve.since(step);
         String date = BenchHistoryCurves.date(since.at());
-        return change(curve, step) + (curve.isTime() && course.changesEventsAt(since.build()) ? " per event" : "")
+        return change(curve, step) + (curve.isTime() && own.perEvent() ? " per event" : "")
                 + " since " + Visible.of(since.build()) + " (" + date + (date.isEmpty() ? "" : ", ") + "after "
                 + Visible.of(curve.before(step).build()) + ")";
     }
@@ -54,16 +55,16 @@ final class BenchHistoryWords {
     }
 
     /** Says where the steps of a benchmark are uncertain, and why. {@link #MORE_TIMES} covers too few times. */
-    static List<String> doubts(BenchHistoryCurves.Course course) {
+    static List<String> doubts(BenchmarkHistory own) {
         Map<String, Map<Reason, Set<String>>> builds = new LinkedHashMap<>();
-        course.curves()
+        own.curves()
                 .forEach(curve -> curve.doubts().stream()
                         .filter(doubt -> doubt.reason() != Reason.TOO_FEW)
                         .forEach(doubt -> builds.computeIfAbsent(curve.quantity(), _ -> new EnumMap<>(Reason.class))
                                 .computeIfAbsent(doubt.reason(), _ -> new LinkedHashSet<>())
                                 .add(doubt.build())));
         List<String> sentences = new ArrayList<>();
-        if (course.hasShortTimes() && !course.needsMoreTimes()) {
+        if (own.hasShortTimes() && !own.needsMoreTimes()) {
             // The steps of its counts need no more results, so it has no mark.
             sentences.add("time not checked: a step needs " + Steps.SHORTEST + " results on each side");
         }
@@ -89,11 +90,11 @@ final class BenchHistoryWords {
     }
 
     /** Title of a curve. */
-    static String title(Curve curve) {
+    static String title(BenchmarkHistory own, Curve curve) {
         String name = Visible.of(curve.quantity());
         return curve.isTime()
-                ? "Time " + (part(curve).isEmpty() ? "" : "of " + part(curve)) + "compared with "
-                        + Visible.of(curve.reference())
+                ? "Time " + (part(curve).isEmpty() ? "" : "of " + part(curve)) + (own.perEvent() ? "per event " : "")
+                        + "compared with " + Visible.of(curve.reference())
                 : (curve.quantity().equals(AllocatedBytes.NAME) ? "Allocated bytes" : "Exact count of " + name)
                         + " per operation";
     }

@@ -241,6 +241,7 @@ public class BenchHistoryTest {
         print(List.of(), false);
 
         assertThat(out.toString()).contains("slower by 50 % per event since c6").doesNotContain("time not checked");
+        assertThat(folder.resolve("results.html")).content().contains("Time per event compared with v1");
     }
 
     @Test
