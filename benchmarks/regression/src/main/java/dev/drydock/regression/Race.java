@@ -9,6 +9,11 @@ public interface Race extends AutoCloseable {
     /** Benchmarks that all sides have, in the order in which to measure them. */
     List<Benchmark> benchmarks();
 
+    /** All benchmarks of the last side, in its order, whichever the others have. */
+    default List<Benchmark> newest() {
+        return benchmarks();
+    }
+
     /** Benchmarks that only some of the sides have. */
     default List<Benchmark> unmatched() {
         return List.of();

@@ -13,11 +13,13 @@ import dev.drydock.regression.comparison.BenchmarkOutcome.NotChecked;
 import dev.drydock.regression.decision.DecisionRule;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -70,8 +72,12 @@ public final class BuildComparison {
             ComparisonOrigin origin,
             Function<ComparedBenchmark, List<String>> reasons) {
         this.race = race;
-        this.benchmarks = shard.of(race.benchmarks());
-        this.unmatched = shard.of(race.unmatched());
+        // Runners may have different baselines, so only the new build says what belongs to each.
+        Set<Benchmark> own = new HashSet<>(shard.of(Stream.concat(race.newest().stream(), race.unmatched().stream())
+                .distinct()
+                .toList()));
+        this.benchmarks = race.benchmarks().stream().filter(own::contains).toList();
+        this.unmatched = race.unmatched().stream().filter(own::contains).toList();
         this.anyInCommon = !race.benchmarks().isEmpty();
         this.measuring = (benchmark, number, progress, clock) ->
                 new PairMeasurement(race, benchmark, number, rule, progress, clock);

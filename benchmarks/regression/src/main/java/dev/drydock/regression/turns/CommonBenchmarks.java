@@ -11,10 +11,12 @@ import java.util.Set;
 /**
  * Benchmarks that all sides have.
  *
+ * @param newest all that the last side has
  * @param unmatched those that only some sides have
  * @param notes sentences for the user about benchmarks that only some sides have
  */
-record CommonBenchmarks(List<Benchmark> benchmarks, List<Benchmark> unmatched, List<String> notes) {
+record CommonBenchmarks(
+        List<Benchmark> benchmarks, List<Benchmark> newest, List<Benchmark> unmatched, List<String> notes) {
     private static final int EXAMPLES = 5;
 
     static CommonBenchmarks of(List<FoundBenchmarks> sides) {
@@ -49,7 +51,8 @@ record CommonBenchmarks(List<Benchmark> benchmarks, List<Benchmark> unmatched, L
                 .filter(benchmark -> !common.contains(benchmark))
                 .distinct()
                 .toList();
-        return new CommonBenchmarks(List.copyOf(common), unmatched, notes);
+        return new CommonBenchmarks(
+                List.copyOf(common), List.copyOf(sides.getLast().entries().keySet()), unmatched, notes);
     }
 
     private static boolean hasOtherMode(List<FoundBenchmarks> sides, Benchmark benchmark) {

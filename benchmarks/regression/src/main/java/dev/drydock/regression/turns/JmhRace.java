@@ -108,6 +108,11 @@ public final class JmhRace implements Race {
     }
 
     @Override
+    public List<Benchmark> newest() {
+        return common.newest();
+    }
+
+    @Override
     public List<Benchmark> unmatched() {
         return common.unmatched();
     }

@@ -626,6 +626,20 @@ class BuildComparisonTest {
         assertThat(compared).containsExactly("a", "c", "b");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "b", "c", "d"})
+    void shardsCoverTheSuiteWhateverTheirBaselinesLack(String added) {
+        race.with("a", SAME).with("b", SAME).with("c", SAME).with("d", SAME);
+        List<String> compared = new ArrayList<>();
+        for (int number = 1; number <= 2; number++) {
+            shard = new Shard(number, 2);
+            run().forEach(outcome -> compared.add(outcome.benchmark().name()));
+            race.added.add(added);
+        }
+
+        assertThat(compared).filteredOn(name -> !name.equals(added)).hasSize(3).doesNotHaveDuplicates();
+    }
+
     /** An added or a removed benchmark moves those after it to other shards, which may not have their results. */
     @ParameterizedTest
     @ValueSource(ints = {2, 3})

@@ -17,6 +17,9 @@ final class GivenRace implements Race {
     private final Map<Benchmark, Integer> next =
             new TreeMap<>((a, b) -> a.name().compareTo(b.name()));
     final List<String> measured = new ArrayList<>();
+    /** The names of the benchmarks that the old build lacks. */
+    final List<String> added = new ArrayList<>();
+
     boolean closed;
 
     /** One round. */
@@ -60,6 +63,11 @@ final class GivenRace implements Race {
 
     @Override
     public List<Benchmark> benchmarks() {
+        return newest().stream().filter(each -> !added.contains(each.name())).toList();
+    }
+
+    @Override
+    public List<Benchmark> newest() {
         return List.copyOf(rounds.keySet());
     }
 
