@@ -136,7 +136,7 @@ final class BenchCounts {
         if (flags.has("e") && selection.isWholeFile() && accepted.all().stream().anyMatch(Counted::isScenario)) {
             text.note("warning: -e does not exclude scenarios; name those to check instead");
         }
-        if (!flags.ofWork().isEmpty()) {
+        if (!flags.ofWork(FIXED).isEmpty()) {
             text.note("warning: " + file
                     + " does not record flags such as -t or -jvmArgs, so accept and check it with the same ones");
         }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -217,20 +218,29 @@ final class BenchFlags {
     }
 
     /** Returns the flags that change what is measured, in one spelling and order. */
-    String ofWork() {
-        return Stream.concat(
-                        Stream.of("t", "tg", "bs", "opi")
+    String ofWork(String... overridden) {
+        return Stream.of(
+                        Stream.of("t", "tg", "bs", "opi", "i", "r", "wi", "w", "wbs", "gc", "si", "to")
+                                .filter(name -> !List.of(overridden).contains(name))
                                 .flatMap(name -> value(name).map(value -> "-" + name + " " + value).stream()),
+                        values("prof").stream()
+                                .map(profiler -> "-prof#" + checksum(profiler))
+                                .sorted(),
                         jvmArguments().stream().map(BenchFlags::shareable).sorted())
+                .flatMap(Function.identity())
                 .collect(Collectors.joining(" "));
     }
 
     /** Paths, commands and secrets are not for a shared file, so they become a checksum. That of a property is too short to guess it. */
     private static String shareable(String option) {
         if (!option.startsWith("-X")) {
-            return "-jvmArgs#" + HexFormat.of().toHexDigits((short) option.hashCode());
+            return "-jvmArgs#" + checksum(option);
         }
         return option.matches("[\\w:+=.-]*") ? option : "-X#" + Integer.toHexString(option.hashCode());
+    }
+
+    private static String checksum(String option) {
+        return HexFormat.of().toHexDigits((short) option.hashCode());
     }
 
     /** All flags as typed, except these. */

@@ -80,6 +80,7 @@ final class BenchHistoryWords {
             case NOISY -> "the count is noisy, so only clear changes are listed";
             case MISSING -> "not measured";
             case UNLINKED -> "no earlier result has its baseline";
+            case REVERSED -> "its comparison with a later build is not used";
             case UNCONFIRMED -> "the measurements are inconclusive";
             case GRADUAL -> "the change may have begun earlier";
             case UNLISTED -> "a measured change has too few results for a step";

@@ -87,13 +87,14 @@ record BenchSummary(
         List<String> parts = new ArrayList<>();
         long slower = verdicts(BuildVerdict.SLOWER);
         long unchecked = verdicts(BuildVerdict.NOT_CHECKED) + unmeasured().size();
-        long judged = outcomes.size() - unchecked - verdicts(BuildVerdict.OTHER_WORK);
-        if (judged > outcomes.stream().filter(Broken.class::isInstance).count()) {
+        long failed = outcomes.stream().filter(Broken.class::isInstance).count();
+        long judged = outcomes.size() - unchecked - failed - verdicts(BuildVerdict.OTHER_WORK);
+        if (judged > 0) {
             parts.add((slower == 0 ? "none" : slower) + " of " + judged + " slower");
         }
         add(parts, verdicts(BuildVerdict.OTHER_WORK), "with different work");
         add(parts, compared().stream().filter(BenchSummary::allocatesMore).count(), "with more allocation");
-        add(parts, outcomes.stream().filter(Broken.class::isInstance).count(), "failed");
+        add(parts, failed, "failed");
         add(parts, verdicts(BuildVerdict.UNCLEAR), "unclear");
         add(parts, verdicts(BuildVerdict.FASTER), "faster");
         add(parts, unchecked + unmatched + all - outcomes.size(), "not checked");

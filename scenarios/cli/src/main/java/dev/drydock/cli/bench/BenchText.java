@@ -170,7 +170,7 @@ final class BenchText {
         result.typical()
                 .filter(typical -> typical.verdict() != BuildVerdict.UNCLEAR)
                 .ifPresent(typical -> remarks.add("most turns: " + BenchWords.change(typical, 0)
-                        + "; the rest is waiting, or costs that come now and then"));
+                        + "; the total includes waiting, and costs that come now and then"));
         result.parts().keySet().stream()
                 .filter(name -> !deciding.equals(Optional.of(name)))
                 .forEach(name -> remarks.add(part(compared, name)));

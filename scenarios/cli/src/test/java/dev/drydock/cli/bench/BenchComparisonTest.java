@@ -120,7 +120,7 @@ class BenchComparisonTest {
                     new: it fell over
                 D.d  faster by 10.00 % (10.00 to 10.00 %)        6 pairs, 1 s
 
-                1 of 4 slower, 1 failed, 1 faster; 1 s on JDK 17.0.9
+                1 of 3 slower, 1 failed, 1 faster; 1 s on JDK 17.0.9
                 Exit status 1: B.b slower; C.c failed
                 """);
         assertThat(err.toString()).isEqualToIgnoringNewLines("only in new: Other.other");

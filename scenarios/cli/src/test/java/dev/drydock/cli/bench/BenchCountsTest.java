@@ -174,9 +174,14 @@ class BenchCountsTest {
         BenchCountsText text = new BenchCountsText(new PrintWriter(out), new PrintWriter(err), List.of());
         AcceptedCounts read = AcceptedCounts.read(file);
 
-        new BenchCounts(file, false, new BenchFlags(), null, null, text).run();
+        BenchFlags flags = new BenchFlags();
+        flags.add("-t4", Optional::empty);
 
-        assertThat(err.toString()).contains("conflicting lines for merged.yaml").doesNotContain("twice");
+        new BenchCounts(file, false, flags, null, null, text).run();
+
+        assertThat(err.toString())
+                .contains("conflicting lines for merged.yaml", "does not record flags")
+                .doesNotContain("twice");
         assertThat(out.toString()).contains("2 of 2 differ");
         assertThat(read.accepting(List.of(), read.jdk()).all())
                 .extracting(each -> each.counts().exact().get("events"))

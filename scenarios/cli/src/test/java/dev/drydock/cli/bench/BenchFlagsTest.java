@@ -2,6 +2,7 @@ package dev.drydock.cli.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -72,6 +73,17 @@ class BenchFlagsTest {
         BenchFlags flags = value == null ? flags(flag) : flags(flag, value);
 
         assertThatThrownBy(flags::check).hasMessage(sentence);
+    }
+
+    /** The others select benchmarks, are part of a result's name or machine, or concern the output or the number of pairs. */
+    @Test
+    void everyFlagThatCanChangeAnAnswerIsSaved() {
+        String all = catchThrowable(flags("-unknownFlag")::check).getMessage().replaceFirst(".*it has ", "");
+
+        assertThat(all.split(", "))
+                .filteredOn(flag -> flags(flag, "7").ofWork().isEmpty())
+                .containsExactly(
+                        "-bm -e -f -foe -h -jvm -l -lp -lprof -lrf -o -p -rf -rff -tu -v -wf -wm -wmb".split(" "));
     }
 
     @Test

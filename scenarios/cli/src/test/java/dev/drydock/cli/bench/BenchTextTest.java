@@ -233,8 +233,8 @@ class BenchTextTest {
 
         assertThat(text(compared.apply(slower, Map.of()), group)).isEqualTo("""
                 A.a  slower by 85 % (80 to 90 %)                 12 pairs, 57 s
-                    most turns: no difference (within 3 %); the rest is waiting, or costs that
-                    come now and then
+                    most turns: no difference (within 3 %); the total includes waiting, and
+                    costs that come now and then
                 B.b  write: slower by 85 % (80 to 90 %)          12 pairs, 57 s
                     score: no difference (within 3 %)
                     read: no difference (within 3 %)
