@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -27,7 +28,7 @@ final class CountLevels implements Levels {
     private final String name;
 
     /** The results that have this count. */
-    private final Map<Comparison, List<Counted>> comparisons = new LinkedHashMap<>();
+    private final Map<Comparison, List<Counted>> comparisons = new TreeMap<>(Comparison.ORDER);
 
     private final Map<String, List<CountLevel>> scales = new LinkedHashMap<>();
     private final Map<String, Place> places = new HashMap<>();

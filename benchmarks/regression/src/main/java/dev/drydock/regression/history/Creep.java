@@ -11,6 +11,9 @@ final class Creep {
     /** A sum must exceed this many standard errors, because many runs of results are tried. */
     private static final double ERRORS = 4;
 
+    /** Errors are at most this many times what their intervals say. Results that scatter more have really changed. */
+    private static final double UNDERSTATED = 1.5;
+
     /** The standard errors in half of an interval whose pairs or level were not saved. */
     private static final double USUAL_QUANTILE = 2;
 
@@ -24,7 +27,7 @@ final class Creep {
 
     /** Returns the indices of the changes at which the latest ones exceed both the margin and their noise. */
     static List<Integer> in(List<Change> times, double margin) {
-        // Results may scatter more than their intervals say. Differences between neighbours show that, whatever creeps.
+        // Results may scatter more than their intervals say. Differences between neighbours show that.
         double scatter = 0;
         for (int i = 1; i < times.size(); i++) {
             scatter += FastMath.pow(log(times.get(i)) - log(times.get(i - 1)), 2) / 2 / (times.size() - 1);
@@ -46,7 +49,8 @@ final class Creep {
         int all = sums.size() - 1;
         for (int length = all; length > 0; length = (int) (length / LONGER)) {
             Sum before = sums.get(all - length);
-            double variance = Math.max(length * scatter, sums.getLast().variance - before.variance);
+            double stated = sums.getLast().variance - before.variance;
+            double variance = Math.clamp(length * scatter, stated, UNDERSTATED * UNDERSTATED * stated);
             if (Math.abs(sums.getLast().change - before.change) > Math.max(least, ERRORS * Math.sqrt(variance))) {
                 return true;
             }

@@ -16,6 +16,8 @@ public record Doubt(Reason reason, String build) {
         MISSING,
         /** No earlier result has measured the baseline, so a new curve begins. */
         UNLINKED,
+        /** A result compares a commit with a later build, and is left out. */
+        REVERSED,
         /** The measurements suggest a change, but are too few or disagree. */
         UNCONFIRMED,
         /** A comparison in a chain proves a change that is no step. */

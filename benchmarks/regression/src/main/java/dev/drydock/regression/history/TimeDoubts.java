@@ -1,17 +1,21 @@
 package dev.drydock.regression.history;
 
+import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark.Change;
 import dev.drydock.regression.history.Doubt.Reason;
 import dev.drydock.stats.Steps;
 import dev.drydock.stats.Steps.Step;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Checks the steps of a time against what each result knows by itself. A search sees only their values. */
@@ -24,11 +28,12 @@ final class TimeDoubts {
     /**
      * The older build of a result.
      *
+     * @param at the index of the result that gave it its level, or {@link TimeScale#REFERENCE}
      * @param drawn the value from which the points of later builds start
      * @param level the same without the doubtful changes before it
      * @param reach the share by which its level may be wrong, because it rests on one result
      */
-    record Baseline(String build, double drawn, double level, double reach) {}
+    record Baseline(String build, int at, double drawn, double level, double reach) {}
 
     /**
      * A result on a scale.
@@ -62,6 +67,12 @@ final class TimeDoubts {
                     : (time.high() - time.low()) / 2 / (1 + time.value());
         }
 
+        /** Returns true if it rules out a change above its own margin, or above this one. */
+        private boolean isWithin(double margin) {
+            return time.verdict() == BuildVerdict.NO_DIFFERENCE
+                    || (time.pairs().size() != 1 && Math.max(-time.low(), time.high()) <= margin);
+        }
+
         /** Returns true if it is vague, and a level is within its interval. */
         private boolean mayBeAt(double level, double narrowest) {
             double change = level / baseline.level - 1;
@@ -71,32 +82,59 @@ final class TimeDoubts {
     }
 
     static List<Doubt> of(List<Result> results, List<Step> steps, double margin) {
-        Map<Integer, Step> listed = steps.stream().collect(Collectors.toMap(Step::at, Function.identity()));
+        List<Doubt> doubts = new ArrayList<>(aboutUnlistedChanges(results, steps, margin));
+        steps.stream()
+                .filter(step -> !results.get(step.at()).provesStep())
+                .forEach(step -> about(step, results).ifPresent(doubts::add));
+        doubts.addAll(aboutBaselines(results, margin));
+        doubts.addAll(aboutDroppedChanges(results, margin));
+        return doubts;
+    }
+
+    /** Checks that a step lies between any two builds of the curve that a result has told apart. */
+    private static List<Doubt> aboutUnlistedChanges(List<Result> results, List<Step> steps, double margin) {
+        NavigableMap<Integer, Step> listed = new TreeMap<>();
+        steps.forEach(step -> listed.put(step.at(), step));
         List<Doubt> doubts = new ArrayList<>();
         Result first = results.getFirst();
         // The first result cannot be a step, although in a chain its change is that of one build.
-        if (results.size() > 1 && results.get(1).direct && first.decided && Math.abs(first.time.value()) > margin) {
+        if (results.size() > 1 && results.get(1).direct && !first.dropped && Math.abs(first.time.value()) > margin) {
             doubts.add(new Doubt(Reason.UNLISTED, first.build));
         }
+        Set<Integer> named = new HashSet<>();
         for (int at = 1; at < results.size(); at++) {
             Result result = results.get(at);
-            Step step = listed.get(at);
-            if (result.provesStep()) {
+            int from = result.baseline.at;
+            if (result.decided && from != TimeScale.REFERENCE) {
                 double change = result.time.value();
-                if (step == null ? Math.abs(change) > margin : step.change() * change < 0) {
+                Collection<Step> between = listed.subMap(from, false, at, true).values();
+                boolean unlisted = between.isEmpty()
+                        ? Math.abs(change) > margin
+                        : between.stream().allMatch(step -> step.change() * change < 0);
+                if (unlisted && named.add(from)) {
                     doubts.add(new Doubt(Reason.UNLISTED, result.build));
                 }
-            } else if (step != null) {
-                about(step, results).ifPresent(doubts::add);
             }
         }
-        doubts.addAll(aboutBaselines(results, margin));
-        List<Result> dropped = results.stream()
-                .filter(result -> result.direct && result.dropped)
-                .toList();
-        Creep.in(dropped.stream().map(Result::time).toList(), margin)
-                .forEach(at -> doubts.add(new Doubt(Reason.CREEP, dropped.get(at).build)));
         return doubts;
+    }
+
+    /** Checks the changes that were taken for noise, and on which later results or the latest level rest. */
+    private static List<Doubt> aboutDroppedChanges(List<Result> results, double margin) {
+        Set<Integer> baselines =
+                results.stream().map(result -> result.baseline.at).collect(Collectors.toSet());
+        List<Result> dropped = IntStream.range(0, results.size())
+                .filter(at -> baselines.contains(at) || (at == results.size() - 1 && results.get(at).direct))
+                .mapToObj(results::get)
+                .filter(Result::dropped)
+                .toList();
+        return Stream.concat(
+                        dropped.stream()
+                                .filter(result -> !result.isWithin(margin))
+                                .map(result -> new Doubt(Reason.UNCONFIRMED, result.build)),
+                        Creep.in(dropped.stream().map(Result::time).toList(), margin).stream()
+                                .map(at -> new Doubt(Reason.CREEP, dropped.get(at).build)))
+                .toList();
     }
 
     /**
@@ -105,12 +143,10 @@ final class TimeDoubts {
      */
     private static List<Doubt> aboutBaselines(List<Result> results, double margin) {
         List<Doubt> doubts = new ArrayList<>();
-        Map<String, Integer> places = new HashMap<>();
         for (int at = 1; at < results.size(); at++) {
-            places.put(results.get(at - 1).build, at - 1);
             Result result = results.get(at);
-            Integer place = places.get(result.baseline.build);
-            if (place == null || result.baseline.build.equals(results.get(at - 1).baseline.build)) {
+            int place = result.baseline.at;
+            if (place == TimeScale.REFERENCE || result.baseline.build.equals(results.get(at - 1).baseline.build)) {
                 continue;
             }
             Result baseline = results.get(place);

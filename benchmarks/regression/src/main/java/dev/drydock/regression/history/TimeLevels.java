@@ -6,12 +6,12 @@ import dev.drydock.regression.ComparedBenchmark.Change;
 import dev.drydock.regression.decision.Series;
 import dev.drydock.regression.history.Doubt.Reason;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Sorts the times of a benchmark into {@link TimeScale}s. An older build that was not measured itself starts a new scale,
@@ -22,7 +22,7 @@ import java.util.Set;
 final class TimeLevels implements Levels {
 
     private final Benchmark benchmark;
-    private final Map<Comparison, Optional<Timed>> times = new LinkedHashMap<>();
+    private final Map<Comparison, Optional<Timed>> times = new TreeMap<>(Comparison.ORDER);
     private final Set<TimeScale> scales = new LinkedHashSet<>();
     private final Map<String, Place> places = new HashMap<>();
 

@@ -100,13 +100,13 @@ final class TimeScale {
         Result result = new Result(builds.newBuild(), time, environment, old, direct, decided, kept == 1);
         // Other levels rest on several results, or on none.
         double reach = kept == ratio && !doubtful ? result.reach() : 0;
-        Baseline own =
-                new Baseline(result.build(), old.drawn() * kept, doubtful ? previous : old.level() * kept, reach);
+        Baseline own = new Baseline(
+                result.build(), levels.size(), old.drawn() * kept, doubtful ? previous : old.level() * kept, reach);
         levels.add(new Level(result, new Point(result.build(), at, old.drawn() * ratio), searched, own, doubtful));
     }
 
     private Baseline baseline(int at) {
-        return at == REFERENCE ? new Baseline(reference, 1, 1, 0) : levels.get(at).asBaseline;
+        return at == REFERENCE ? new Baseline(reference, REFERENCE, 1, 1, 0) : levels.get(at).asBaseline;
     }
 
     /** "No difference" can be a proven change above this margin, if it was saved with a wider one. */
@@ -137,7 +137,7 @@ final class TimeScale {
                 .collect(Collectors.summarizingDouble(Level::searched));
         double nearest = Math.clamp(old.firm(), range.getMin(), range.getMax());
         if (until >= Steps.SHORTEST && Math.abs(nearest / old.firm() - 1) > margin) {
-            Baseline moved = new Baseline(old.point.build(), old.asBaseline.drawn(), nearest, 0);
+            Baseline moved = new Baseline(old.point.build(), at, old.asBaseline.drawn(), nearest, 0);
             levels.set(at, new Level(old.result, old.point, old.searched, moved, true));
         }
     }

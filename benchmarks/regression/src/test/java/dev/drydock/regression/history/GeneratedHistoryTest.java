@@ -289,7 +289,10 @@ class GeneratedHistoryTest {
         TimeLevels levels = new TimeLevels(new Benchmark("A.a", "avgt", new TreeMap<>()));
         for (int i = 0; i < times.size(); i++) {
             levels.add(
-                    new Comparison("c" + (chain ? i : 0), "c" + (i + 1), 0), "", PlainTimes.ENVIRONMENT, times.get(i));
+                    new Comparison("c" + (chain ? i : 0), "c" + (i + 1), i, i),
+                    "",
+                    PlainTimes.ENVIRONMENT,
+                    times.get(i));
         }
         return levels.curves(Curve.TIME, MARGIN).stream()
                 .flatMap(curve -> curve.steps().stream())

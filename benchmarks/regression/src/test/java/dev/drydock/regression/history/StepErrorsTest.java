@@ -86,7 +86,7 @@ class StepErrorsTest {
                     : Math.abs(change) + 1.96 * error <= MARGIN ? BuildVerdict.NO_DIFFERENCE : BuildVerdict.UNCLEAR;
             List<Double> pairs = Collections.nCopies(6, change);
             levels.add(
-                    new Comparison("v1", "c" + i, 0),
+                    new Comparison("v1", "c" + i, i, i),
                     "",
                     PlainTimes.ENVIRONMENT,
                     new Change(verdict, "cpu", change, change - reach, change + reach, 0.99, MARGIN, pairs, 0));

@@ -30,7 +30,7 @@ class TrueTimesTest {
 
     private final List<String> lines = new ArrayList<>();
 
-    /** Changes are near the margin, at any distance from each other, and beside unclear results. */
+    /** Changes are near the margin, at any distance from each other, and beside unclear results or pull requests. */
     @Test
     void aChainListsOrNamesEveryProvenChangeAndBlamesNoOtherBuild() throws IOException {
         int listed = 0;
@@ -43,6 +43,9 @@ class TrueTimesTest {
                 double size = random.nextDouble(0.035, 0.06) * (random.nextInt(4) == 0 ? -1 : 1);
                 boolean vague = !changes && random.nextInt(8) == 0;
                 double change = changes ? size : random.nextDouble(-1, 1) * (vague ? 0.04 : 0.015);
+                if (seed % 4 == 3 && build > 1) {
+                    add("c" + (build - 1), "pull" + build, 0, 0.015, 6, USUAL);
+                }
                 add("c" + (build - 1), "c" + build, change, vague ? 0.05 : 0.015, 6, USUAL);
                 if (changes) {
                     proven.add("c" + build);
@@ -183,22 +186,23 @@ class TrueTimesTest {
         assertThat(firm).isGreaterThan(HISTORIES / 5);
     }
 
-    /** The first release counts no events, and the second does. */
+    /** Events are counted from c4 on. The first baseline has none, and the second may. */
     @ParameterizedTest
-    @CsvSource({"2, 2", "0.5, 0.75", "0.5, 1", "1, 1.5"})
-    void timesArePerEventWhicheverBaselineCountsThem(double events, double time) throws IOException {
+    @CsvSource({"2, 2, 16", "0.5, 0.75, 16", "0.5, 1, 16", "1, 1.5, 16", "2, 2, 3", "0.5, 1, 3"})
+    void timesArePerEventWhicheverBaselineCountsThem(double events, double time, int second) throws IOException {
         for (int build = 1; build <= 24; build++) {
             double now = 100 * (build < 9 ? 1 : events);
-            String counted = build <= 16
+            boolean uncounted = build <= 16 || second < 4;
+            String counted = uncounted
                     ? ",\"onlyNew\":{\"events\":" + now + "}"
                     : ",\"counts\":{\"events\":{\"old\":" + now + ",\"new\":" + now + "}}";
             add(
-                    build <= 16 ? "v1" : "c16",
+                    build <= 16 ? "v1" : "c" + second,
                     "c" + build,
-                    build >= 9 && build <= 16 ? time - 1 : 0,
+                    build >= 9 && uncounted ? time - 1 : 0,
                     0.01,
                     6,
-                    USUAL + counted);
+                    USUAL + (build < 4 ? "" : counted));
         }
 
         assertThat(curve().steps()).isEqualTo(time == events ? List.of() : List.of(new Step(8, 1, time / events)));
@@ -225,6 +229,77 @@ class TrueTimesTest {
 
         assertThat(curve().doubts().stream().anyMatch(doubt -> doubt.reason() == Reason.CREEP))
                 .isEqualTo(each != 0);
+    }
+
+    /** Every few commits add a little, which is measured well. Pull requests may be saved between them. */
+    @Test
+    void smallChangesAreNamedHoweverTheyAreSpread() throws IOException {
+        for (int seed = 0; seed < HISTORIES; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            lines.clear();
+            int every = random.nextInt(1, 8);
+            for (int build = 1; build <= 5 * every; build++) {
+                double change = (build % every == 0 ? 0.02 : 0) + 0.001 * random.nextGaussian();
+                if (seed % 2 == 0) {
+                    add("c" + (build - 1), "pull" + build, 0.001 * random.nextGaussian(), 0.002, 6, USUAL);
+                }
+                add("c" + (build - 1), "c" + build, change, 0.002, 6, USUAL);
+            }
+            assertThat(curve().doubts()).as("seed %d", seed).map(Doubt::reason).contains(Reason.CREEP);
+        }
+    }
+
+    /** The estimate of an unclear result may be anywhere, also at 0. */
+    @ParameterizedTest
+    @ValueSource(doubles = {-0.1, -0.02, 0, 0.02, 0.1})
+    void aChainIsInDoubtUntilEachLinkIsClear(double estimate) throws IOException {
+        for (int vague = 1; vague <= 14; vague++) {
+            lines.clear();
+            for (int build = 1; build <= 14; build++) {
+                add(
+                        "c" + (build - 1),
+                        "c" + build,
+                        build == vague ? estimate : 0,
+                        build == vague ? 0.2 : 0.01,
+                        6,
+                        USUAL);
+            }
+            assertThat(curve().unsettled()).as("c%d", vague).isTrue();
+            add("c" + (vague - 1), "c" + vague, 0, 0.01, 6, USUAL);
+            assertThat(curve().doubts()).as("c%d", vague).isEmpty();
+        }
+    }
+
+    /** Times and bytes rise once. At any later place, some commits are compared with any other. */
+    @Test
+    void measuringCommitsAgainChangesNoStep() throws IOException {
+        for (int seed = 0; seed < HISTORIES; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            lines.clear();
+            boolean reversed = false;
+            for (int build = 1; build <= 20; build++) {
+                addDoublingAt(9, seed % 2 == 0 ? build - 1 : 0, build);
+                for (int left = random.nextInt(8) == 0 ? 6 : 0; left > 0; left--) {
+                    int again = random.nextInt(1, build + 1);
+                    int old = random.nextInt(seed % 3 == 0 ? build : again);
+                    reversed |= old > again;
+                    addDoublingAt(9, old, again);
+                }
+            }
+            assertThat(curves())
+                    .as("seed %d", seed)
+                    .hasSize(2)
+                    .allMatch(curve -> blamed(curve).toList().equals(List.of("c9")));
+            assertThat(curve().doubts().stream().anyMatch(doubt -> doubt.reason() == Reason.REVERSED))
+                    .isEqualTo(reversed);
+        }
+    }
+
+    private void addDoublingAt(int slower, int old, int build) {
+        int before = old < slower ? 100 : 200;
+        int after = build < slower ? 100 : 200;
+        String bytes = ",\"bytes\":{\"old\":%d,\"new\":%d}".formatted(before, after);
+        add("c" + old, "c" + build, (double) after / before - 1, 0.01, 6, USUAL + bytes);
     }
 
     /** A budget leaves some results with two pairs, whose interval is very wide although they agree. */
