@@ -4,8 +4,6 @@ import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.ComparedBenchmark.Change;
-import dev.drydock.regression.ComparedBenchmark.Count;
-import dev.drydock.regression.ProcessTurn;
 import dev.drydock.regression.history.Doubt.Reason;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,10 +29,7 @@ final class ResultSeries {
     /** The builds that were last measured with another JDK or other flags than the benchmark's name says. */
     private final Set<String> borrowed = new HashSet<>();
 
-    /** The events of the first build that has added their counter; 0 without one. */
-    private double firstEvents;
-
-    private boolean perEvent;
+    private final EventUnit unit = new EventUnit();
 
     ResultSeries(Benchmark benchmark) {
         this.benchmark = benchmark;
@@ -54,7 +49,8 @@ final class ResultSeries {
         times.values()
                 .removeIf(time -> !(time.value() > -1 && Double.isFinite(time.value()))
                         || time.verdict() == BuildVerdict.NOT_CHECKED);
-        times.replaceAll((_, time) -> perEvent(time, result));
+        double factor = unit.add(comparison, result);
+        times.replaceAll((_, time) -> factor == 1 ? time : time.times(factor));
         times.forEach((quantity, time) -> ((TimeLevels)
                         quantities.computeIfAbsent(quantity, any -> TimeLevels.after(compared.all(), benchmark)))
                 .add(comparison, result.at(), Environment.ofTimes(result), time));
@@ -74,19 +70,6 @@ final class ResultSeries {
                 counted.add(comparison, result);
             }
         });
-    }
-
-    /**
-     * A comparison divides times by their events only if both builds count them. A baseline that does not is taken to have
-     * those of the first build that does, so that a curve has one unit.
-     */
-    private Change perEvent(Change time, ComparedBenchmark result) {
-        double events = result.onlyNew().getOrDefault(ProcessTurn.EVENTS, 0.0);
-        firstEvents = firstEvents > 0 ? firstEvents : events;
-        double first = events > 0 ? firstEvents : events;
-        Count counted = result.counts().getOrDefault(ProcessTurn.EVENTS, new Count(first, events));
-        perEvent |= counted.before() != counted.after() && Math.min(counted.before(), counted.after()) > 0;
-        return first == events ? time : time.times(first / events);
     }
 
     /** Returns the curves of all quantities. The first has a doubt if other benchmarks went on after the last result. */
@@ -109,6 +92,6 @@ final class ResultSeries {
                         .map(build -> new Doubt(Reason.BORROWED, build))
                         .toList()))
                 .toList();
-        return new BenchmarkHistory(benchmark, curves, perEvent);
+        return new BenchmarkHistory(benchmark, curves, unit.isPerEvent());
     }
 }

@@ -208,6 +208,20 @@ class TrueTimesTest {
         assertThat(curve().steps()).isEqualTo(time == events ? List.of() : List.of(new Step(8, 1, time / events)));
     }
 
+    /** The counter comes at c3, and doubles with the time at c6. In one later result, it is exact only in the newer build. */
+    @Test
+    void aChainKnowsTheEventsOfEachBaseline() throws IOException {
+        for (int build = 1; build <= 20; build++) {
+            int before = build <= 6 ? 100 : 200;
+            int after = build < 6 ? 100 : 200;
+            String counted = build == 3 || build == 12
+                    ? ",\"onlyNew\":{\"events\":%d}".formatted(after)
+                    : ",\"counts\":{\"events\":{\"old\":%d,\"new\":%d}}".formatted(before, after);
+            add("c" + (build - 1), "c" + build, 0, 0.01, 6, USUAL + (build < 3 ? "" : counted));
+        }
+        assertThat(curve().points()).allMatch(point -> point.value() == 1);
+    }
+
     @Test
     void anotherMachineWithdrawsNoStepInSilence() throws IOException {
         for (int build = 1; build <= 18; build++) {
