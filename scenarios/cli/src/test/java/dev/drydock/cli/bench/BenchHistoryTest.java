@@ -11,12 +11,15 @@ import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.ComparedBenchmark.Change;
 import dev.drydock.regression.ComparedBenchmark.Count;
+import dev.drydock.regression.history.ResultHistory;
 import dev.drydock.regression.history.ResultJson;
+import dev.drydock.report.block.Screen;
 import dev.drydock.report.text.TextStyle;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -255,6 +258,18 @@ public class BenchHistoryTest {
         print(List.of(), false);
 
         assertThat(folder.resolve("results.html")).content().contains("per operation: 184, no step");
+    }
+
+    @Test
+    void aShortScreenCountsStepsAndDoubts() throws Exception {
+        Files.writeString(file, line("A.a", 39, 0, 216) + "\n", StandardOpenOption.APPEND);
+        TextStyle style = new TextStyle(false, true, 80, 24);
+        Screen screen = new Screen(style);
+
+        new BenchHistoryText(new BenchHistoryCurves(ResultHistory.read(file, 0.03, _ -> true)), style, true)
+                .describe(screen);
+
+        assertThat(screen.render()).containsIgnoringWhitespaces("1 has a step; 1 has too few results.");
     }
 
     @Test
