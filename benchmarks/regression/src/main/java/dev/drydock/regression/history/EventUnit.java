@@ -25,6 +25,7 @@ final class EventUnit {
         if (Math.min(count.before(), count.after()) <= 0) {
             return 1;
         }
+        events.putIfAbsent(builds.oldBuild(), count.before());
         events.put(builds.newBuild(), count.after());
         perEvent |= count.before() != count.after();
         return alone > 0 ? old / alone : 1;

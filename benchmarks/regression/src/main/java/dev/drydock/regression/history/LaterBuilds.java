@@ -1,8 +1,6 @@
 package dev.drydock.regression.history;
 
 import dev.drydock.regression.Benchmark;
-import dev.drydock.regression.ComparedBenchmark;
-import dev.drydock.regression.ComparedBenchmark.Conditions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -24,17 +22,14 @@ final class LaterBuilds {
     private final List<String> builds = new ArrayList<>();
 
     private final Map<String, Integer> numbers = new HashMap<>();
-    private final Map<Job, NavigableSet<Integer>> measured = new HashMap<>();
+    private final Map<Benchmark, NavigableSet<Integer>> measured = new HashMap<>();
 
-    private record Job(Benchmark benchmark, Conditions conditions) {}
-
-    /** Takes note of a result, whose newer build has this name in the history. */
-    void add(String build, ComparedBenchmark result) {
+    /** Takes note that a benchmark, or a branch of one, has a result for a build. */
+    void add(Benchmark job, String build) {
         if (numbers.putIfAbsent(build, builds.size()) == null) {
             builds.add(build);
         }
-        measured.computeIfAbsent(new Job(result.benchmark(), result.conditions()), _ -> new TreeSet<>())
-                .add(numbers.get(build));
+        measured.computeIfAbsent(job, _ -> new TreeSet<>()).add(numbers.get(build));
     }
 
     /** Returns the first build after all of these. It must be of a job that shares one with them, not of another jar. */

@@ -69,6 +69,9 @@ public record ResultHistory(List<BenchmarkHistory> benchmarks, int results, Opti
         /** The first name of each build, by its stem. */
         private final Map<String, List<String>> names = new HashMap<>();
 
+        private int lines;
+
+        /** Those of the wanted benchmarks. The others only show which builds were measured. */
         private int results;
 
         /** @param branches what {@link #forked} returned in the first pass; empty in that pass */
@@ -94,18 +97,19 @@ public record ResultHistory(List<BenchmarkHistory> benchmarks, int results, Opti
         void add(ComparedBenchmark result) {
             String oldBuild = firstName(result.oldBuild());
             String newBuild = firstName(result.newBuild());
-            later.add(newBuild, result);
-            if (!wanted.test(result.benchmark())) {
-                return;
-            }
-            results++;
+            boolean shown = wanted.test(result.benchmark());
+            results += shown ? 1 : 0;
+            lines++;
             if (branches.isEmpty()) {
                 variations
                         .computeIfAbsent(result.benchmark(), any -> new Variations())
-                        .add(results, oldBuild, newBuild, result);
+                        .add(lines, oldBuild, newBuild, result);
             }
-            for (Benchmark branch : branches.getOrDefault(results, List.of(result.benchmark()))) {
-                series.computeIfAbsent(branch, ResultSeries::new).add(oldBuild, newBuild, result);
+            for (Benchmark branch : branches.getOrDefault(lines, List.of(result.benchmark()))) {
+                later.add(branch, newBuild);
+                if (shown) {
+                    series.computeIfAbsent(branch, ResultSeries::new).add(oldBuild, newBuild, result);
+                }
             }
         }
 

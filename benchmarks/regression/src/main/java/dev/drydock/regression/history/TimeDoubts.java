@@ -7,7 +7,6 @@ import dev.drydock.stats.Steps;
 import dev.drydock.stats.Steps.Step;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
@@ -162,13 +161,18 @@ final class TimeDoubts {
 
     /** Checks a step that no comparison of its two builds proves. */
     private static Optional<Doubt> about(Step step, List<Result> results) {
-        Result first = results.get(step.at());
-        List<Result> before = results.subList(Math.max(0, step.at() - Steps.SHORTEST), step.at());
-        List<Result> after = results.subList(step.at(), Math.min(results.size(), step.at() + Steps.SHORTEST));
-        if (!first.direct && Collections.disjoint(environments(before), environments(after))) {
+        int at = step.at();
+        Result first = results.get(at);
+        Result previous = results.get(at - 1);
+        int from = Math.max(0, at - Steps.SHORTEST);
+        int until = Math.min(results.size(), at + Steps.SHORTEST);
+        // Each of its two results must have the other level confirmed in its own environment.
+        boolean confirmed = IntStream.range(from, at).anyMatch(before -> areLinkedAlike(before, at, results))
+                && IntStream.range(at, until).anyMatch(after -> areLinkedAlike(at - 1, after, results));
+        if (!first.direct && !confirmed) {
             return Optional.of(new Doubt(Reason.ENVIRONMENT, first.build));
         }
-        List<Result> near = Stream.concat(before.stream(), after.stream()).toList();
+        List<Result> near = results.subList(from, until);
         double narrowest = near.stream().mapToDouble(Result::reach).min().orElseThrow();
         List<Baseline> baselines = near.stream().map(Result::baseline).toList();
         boolean relinked = baselines.stream().map(Baseline::build).distinct().count() > 1
@@ -176,12 +180,31 @@ final class TimeDoubts {
         if (relinked || first.mayBeAt(step.before(), narrowest)) {
             return Optional.of(new Doubt(Reason.UNCONFIRMED, first.build));
         }
-        return !first.direct && before.getLast().mayBeAt(step.after(), narrowest)
+        // Another result may have compared its build with the one before.
+        String before = results.subList(from, at).reversed().stream()
+                .map(Result::build)
+                .filter(build -> !build.equals(first.build))
+                .findFirst()
+                .orElse("");
+        boolean denied = near.stream()
+                .filter(result -> result.build.equals(first.build) && result.baseline.build.equals(before))
+                .anyMatch(result -> result.time.verdict() != BuildVerdict.UNCLEAR
+                        && !(result.decided && result.time.value() * step.change() > 0));
+        return !first.direct && (denied || previous.mayBeAt(step.after(), narrowest))
                 ? Optional.of(new Doubt(Reason.GRADUAL, first.build))
                 : Optional.empty();
     }
 
-    private static List<Environment> environments(List<Result> results) {
-        return results.stream().map(Result::environment).toList();
+    /** Returns true if all comparisons that lead from one result's level to another's, through their baselines, have one environment. */
+    private static boolean areLinkedAlike(int earlier, int later, List<Result> results) {
+        Environment environment = results.get(later).environment;
+        int low = earlier;
+        int high = later;
+        while (low != high && results.get(high).environment.equals(environment)) {
+            int baseline = results.get(high).baseline.at;
+            high = Math.max(low, baseline);
+            low = Math.min(low, baseline);
+        }
+        return low == high;
     }
 }

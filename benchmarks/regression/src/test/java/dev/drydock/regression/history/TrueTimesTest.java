@@ -186,6 +186,66 @@ class TrueTimesTest {
         assertThat(firm).isGreaterThan(HISTORIES / 5);
     }
 
+    /**
+     * One commit is slower, but only on the JDK to which the results move. Each commit is compared with its parent, the release, or both,
+     * and some are retried after the move.
+     */
+    @Test
+    void noMixOfBaselinesBlamesABuildForTheEnvironment() throws IOException {
+        int firm = 0;
+        for (int seed = 0; seed < 5 * HISTORIES; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            lines.clear();
+            int slower = random.nextInt(2, 20);
+            int moves = random.nextInt(2, 20);
+            int parentUntil = random.nextInt(30);
+            int releaseEvery = random.nextInt(1, 12);
+            for (int build = 1; build <= 26; build++) {
+                boolean slow = build >= slower && build >= moves;
+                String jdk = jdk(25).replace("25", build < moves ? "25.0.1" : "25.0.2");
+                if (build <= parentUntil) {
+                    add("c" + (build - 1), "c" + build, slow && build == slower ? 0.2 : 0, 0.01, 6, jdk);
+                }
+                if (build > parentUntil || build % releaseEvery == 0) {
+                    add("c0", "c" + build, slow ? 0.2 : 0, 0.01, 6, jdk);
+                }
+                int again = build - random.nextInt(1, 12);
+                if (build == moves && again > 0) {
+                    add("c0", "c" + again, again >= slower ? 0.2 : 0, 0.01, 6, jdk);
+                }
+            }
+            if (!curve().unsettled()) {
+                firm++;
+                assertThat(blamed(curve())).as("seed %d", seed).isSubsetOf("c" + slower);
+            }
+        }
+        assertThat(firm).isGreaterThan(HISTORIES);
+    }
+
+    @Test
+    void aStepThatItsOwnTwoBuildsDenyIsInDoubt() throws IOException {
+        for (int build = 1; build <= 20; build++) {
+            add("c" + (build - 1), "c" + build, build < 10 ? 0.007 : 0, 0.02, 6, USUAL);
+            if (build == 10) {
+                add("c0", "c10", 0.065, 0.01, 6, USUAL);
+            }
+        }
+        assertThat(curve().doubts()).containsExactly(new Doubt(Reason.GRADUAL, "c10"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5, 13, 14, 30})
+    void aBenchmarkThatStopsIsInDoubtWheneverTheJdkChanges(int moves) throws IOException {
+        for (int build = 1; build <= 24; build++) {
+            add("v1", "c" + build, 0, 0.01, 6, jdk(build < moves ? 21 : 25));
+            lines.add(lines.getLast().replace("A.a", "B.b"));
+            if (build >= 13) {
+                lines.remove(lines.size() - 2);
+            }
+        }
+        assertThat(curves()).map(Curve::doubts).containsExactly(List.of(new Doubt(Reason.MISSING, "c13")), List.of());
+    }
+
     /** Events are counted from c4 on. The first baseline has none, and the second may. */
     @ParameterizedTest
     @CsvSource({"2, 2, 16", "0.5, 0.75, 16", "0.5, 1, 16", "1, 1.5, 16", "2, 2, 3", "0.5, 1, 3"})

@@ -65,7 +65,7 @@ public class BenchHistoryTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.0000006, 0.0000012", "0.00000002, 0.00000003", "5.0000001, 5.0000002"})
+    @CsvSource({"0.0000006, 0.0000012", "0.00000002, 0.00000003", "5.0000001, 5.0000002", "0.00000002, 1"})
     void differentCountsLookDifferent(String before, String after) throws Exception {
         Files.writeString(file, """
                 {"benchmark":"A.a","verdict":"other work","old":"a","new":"b","counts":{"n":{"old":%s,"new":%s}}}
