@@ -48,14 +48,9 @@ public record BenchHistoryJson(
                 curve.since(step).build(),
                 curve.since(step).at(),
                 curve.before(step).build(),
-                level(step.before(), step.after()),
-                level(step.after(), step.before()),
+                rounded(step.before(), BenchWords.decimals(step.before(), step.after())),
+                rounded(step.after(), BenchWords.decimals(step.after(), step.before())),
                 curve.reference());
-    }
-
-    /** Keeps the digits that tell a level from the other one, and from 0. */
-    private static double level(double own, double other) {
-        return rounded(own, Math.max(BenchWords.decimals(own, other), BenchWords.decimals(own, 0)));
     }
 
     private static double rounded(double value, int decimals) {

@@ -7,6 +7,7 @@ import dev.drydock.regression.decision.DecisionRule;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.scenario.text.Visible;
 import java.util.Locale;
+import java.util.stream.DoubleStream;
 import org.apache.commons.math3.util.FastMath;
 
 /** Wording of differences between two builds. */
@@ -108,18 +109,21 @@ final class BenchWords {
                 + beside(count.after(), count.before()) + " now";
     }
 
-    /** Formats a count, with further digits if it would look like another one. */
+    /** Formats a count, with further digits if it would look like another one, or like 0. */
     static String beside(double count, double other) {
         String usual = Quantities.count(count);
-        return usual.equals(Quantities.count(other))
+        return usual.equals(Quantities.count(other)) || usual.matches("[-−]?[0.]+")
                 ? String.format(Locale.ROOT, "%,." + decimals(count, other) + "f", count)
                         .replaceFirst("\\.?0+$", "")
                 : usual;
     }
 
-    /** Returns six, or as many decimals as show two digits of the difference. */
-    static int decimals(double one, double other) {
-        return one == other ? 6 : Math.clamp(1 - (long) Math.floor(FastMath.log10(Math.abs(one - other))), 6, 15);
+    /** Returns six, or as many decimals as show two digits of a number, and of its difference from another. */
+    static int decimals(double own, double other) {
+        return DoubleStream.of(own, own - other)
+                .filter(each -> each != 0)
+                .mapToInt(each -> Math.clamp(1 - (long) Math.floor(FastMath.log10(Math.abs(each))), 6, 15))
+                .reduce(6, Math::max);
     }
 
     /**
