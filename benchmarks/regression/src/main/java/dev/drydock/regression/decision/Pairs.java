@@ -31,7 +31,7 @@ public final class Pairs {
         this(rule, oldSide, newSide, true);
     }
 
-    /** @param canWait false for benchmarks that are known to compute all the time, such as simulations */
+    /** @param canWait false for benchmarks that should compute all the time, such as simulations */
     public Pairs(DecisionRule rule, int oldSide, int newSide, boolean canWait) {
         this.rule = rule;
         this.oldSide = oldSide;
@@ -84,6 +84,15 @@ public final class Pairs {
         boolean hasCpu = ratios.get(Clock.CPU).size() == rounds.size() && !choice.hasFixtures();
         Clock clock = hasCpu ? choice.clock() : Clock.WALL;
         Change typical = rule.judge(clock, ratios.get(clock));
+        if (!canWait && clock == Clock.CPU) {
+            // Wall time is too noisy to be waited for, but what it proves counts: a plug-in may block after all.
+            Change wall = rule.judge(Clock.WALL, ratios.get(Clock.WALL));
+            boolean proves = wall.verdict() == BuildVerdict.SLOWER
+                    || (wall.verdict() == BuildVerdict.FASTER && typical.verdict() != BuildVerdict.SLOWER);
+            if (proves && Totals.overrule(typical, wall)) {
+                return new Answer(wall, Optional.of(typical), Optional.empty());
+            }
+        }
         ToDoubleFunction<ProcessTurn> nanos = choice.totalNanos();
         List<Double> totals = rounds.stream()
                 .flatMapToDouble(round -> TurnRatios.total(round, oldSide, newSide, nanos).stream())

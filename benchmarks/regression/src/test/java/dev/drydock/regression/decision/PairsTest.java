@@ -6,11 +6,14 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.drydock.regression.BrokenBenchmark;
 import dev.drydock.regression.BuildVerdict;
+import dev.drydock.regression.ComparedBenchmark.Change;
 import dev.drydock.regression.ProcessTurn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PairsTest {
     private static final DecisionRule USUAL =
@@ -91,6 +94,26 @@ class PairsTest {
                 .isEqualTo("cpu");
         assertThat(new Pairs(USUAL, 0, 1, false).add(round(4, 1, 4, 1)).time().clock())
                 .isEqualTo("wall");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1, 1, NO_DIFFERENCE",
+        "1, 12, SLOWER",
+        "1, 1.2, SLOWER",
+        "0.9, 1.2, SLOWER",
+        "1.1, 2, SLOWER",
+        "1.1, 1.1, SLOWER"
+    })
+    void aSimulationThatBlocksIsJudgedByWallTime(double cpu, double wall, BuildVerdict verdict) {
+        Pairs pairs = new Pairs(USUAL, 0, 1, false);
+        for (int i = 1; i < USUAL.fewest(); i++) {
+            pairs.add(round(1, 1, cpu, wall));
+        }
+        Change time = pairs.add(round(1, 1, cpu, wall)).time();
+
+        assertThat(time.verdict()).isEqualTo(verdict);
+        assertThat(time.value()).isCloseTo(wall - 1, within(1e-9));
     }
 
     @Test
