@@ -16,6 +16,8 @@ public record Doubt(Reason reason, String build) {
         MISSING,
         /** No earlier result has measured the baseline, so a new curve begins. */
         UNLINKED,
+        /** Lines and dates disagree about the order of the builds. */
+        UNORDERED,
         /** A result compares a commit with a later build, and is left out. */
         REVERSED,
         /** The measurements suggest a change, but are too few or disagree. */

@@ -25,7 +25,7 @@ final class ResultBranch {
     private final Set<BuildUnder> measured = new HashSet<>();
     private final Map<Conditions, IntSummaryStatistics> numbersUnder = new HashMap<>();
 
-    /** @param number of the result in its history */
+    /** @param number of the result among those of its benchmark */
     record Entry(int number, Conditions conditions, String oldBuild, Measured measured) {}
 
     /** @param timed false if a result has only counts */

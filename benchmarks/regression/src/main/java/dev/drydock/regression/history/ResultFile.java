@@ -169,7 +169,7 @@ public final class ResultFile {
     }
 
     /**
-     * Passes on one result at a time, for files that do not fit in memory.
+     * Passes on one result at a time.
      *
      * @return a sentence about skipped lines
      * @throws InputException like {@link #read(Path)}

@@ -35,11 +35,15 @@ final class ResultSeries {
         this.benchmark = benchmark;
     }
 
-    /** Adds a result, whose builds have these names in the history. */
-    void add(String oldBuild, String newBuild, ComparedBenchmark result) {
-        compared.add(oldBuild, newBuild, result.at())
+    void add(SavedResult saved) {
+        compared.add(saved.oldBuild(), saved.newBuild(), saved.result().at())
                 .ifPresentOrElse(
-                        comparison -> add(comparison, result), () -> doubts.add(new Doubt(Reason.REVERSED, newBuild)));
+                        comparison -> add(comparison, saved.result()),
+                        () -> add(new Doubt(Reason.REVERSED, saved.newBuild())));
+    }
+
+    void add(Doubt doubt) {
+        doubts.add(doubt);
     }
 
     private void add(Comparison comparison, ComparedBenchmark result) {
@@ -72,16 +76,14 @@ final class ResultSeries {
         });
     }
 
-    /** Returns the curves of all quantities. The first has a doubt if other benchmarks went on after the last result. */
-    BenchmarkHistory history(double margin, LaterBuilds later) {
+    /** Returns the curves of all quantities. The first has the doubts about the whole benchmark. */
+    BenchmarkHistory history(double margin) {
         List<Curve> all = new ArrayList<>();
         quantities.forEach((quantity, levels) -> {
             List<Curve> own = levels.curves(quantity, margin);
             all.add(own.getFirst());
             own.stream().skip(1).map(Curve::unlinked).forEach(all::add);
         });
-        later.after(compared.all().stream().map(Comparison::newBuild).toList())
-                .ifPresent(build -> doubts.add(new Doubt(Reason.MISSING, build)));
         if (!all.isEmpty()) {
             all.set(0, all.getFirst().with(doubts));
         }

@@ -138,7 +138,7 @@ final class TimeDoubts {
 
     /**
      * Checks each move to another baseline, whether or not it makes a step. All later levels rest on that build's one result, which
-     * must not stand out where its environment does.
+     * must stand out neither from its neighbours, nor where its environment does.
      */
     private static List<Doubt> aboutBaselines(List<Result> results, double margin) {
         List<Doubt> doubts = new ArrayList<>();
@@ -154,9 +154,19 @@ final class TimeDoubts {
             if (!baseline.environment.equals(other.environment)
                     && Math.abs(baseline.level() / other.level() - 1) > margin) {
                 doubts.add(new Doubt(Reason.ENVIRONMENT, result.direct ? baseline.build : result.build));
+            } else if (!result.direct && isOutlier(place, results, margin)) {
+                doubts.add(new Doubt(Reason.UNCONFIRMED, baseline.build));
             }
         }
         return doubts;
+    }
+
+    /** Returns true if a result is beyond both of its neighbours by a margin. */
+    private static boolean isOutlier(int at, List<Result> results, double margin) {
+        double own = results.get(at).level();
+        double next = results.get(at + 1).level();
+        double previous = at == 0 ? next : results.get(at - 1).level();
+        return own > Math.max(previous, next) * (1 + margin) || own * (1 + margin) < Math.min(previous, next);
     }
 
     /** Checks a step that no comparison of its two builds proves. */

@@ -1,7 +1,6 @@
 package dev.drydock.regression.history;
 
 import dev.drydock.regression.Benchmark;
-import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.ComparedBenchmark.Conditions;
 import dev.drydock.regression.history.ResultBranch.Entry;
 import dev.drydock.regression.history.ResultBranch.Measured;
@@ -32,11 +31,25 @@ final class Variations {
     /** By their present conditions. */
     private final Map<Conditions, ResultBranch> branches = new LinkedHashMap<>();
 
-    /** Takes note of a result, whose builds have these names in the history. */
-    void add(int number, String oldBuild, String newBuild, ComparedBenchmark result) {
-        Conditions now = result.conditions();
+    private Variations() {}
+
+    /** Returns the results of each branch. */
+    static Map<Benchmark, List<SavedResult>> split(Benchmark benchmark, List<SavedResult> results) {
+        Variations variations = new Variations();
+        for (int number = 0; number < results.size(); number++) {
+            variations.add(number, results.get(number));
+        }
+        return variations.branches.size() > 1 ? variations.named(benchmark, results) : Map.of(benchmark, results);
+    }
+
+    private void add(int number, SavedResult saved) {
+        String oldBuild = saved.oldBuild();
+        Conditions now = saved.result().conditions();
         Entry entry = new Entry(
-                number, now, oldBuild, new Measured(newBuild, result.time().isPresent()));
+                number,
+                now,
+                oldBuild,
+                new Measured(saved.newBuild(), saved.result().time().isPresent()));
         Conditions before = branches.containsKey(now) || branches.size() >= MOST_FORKS ? now : closestTo(entry);
         ResultBranch branch = Objects.requireNonNullElseGet(branches.remove(before), ResultBranch::new);
         boolean returns = !before.equals(now) && branch.hasTimed(oldBuild, now) && branch.hasTimed(oldBuild, before);
@@ -75,15 +88,11 @@ final class Variations {
                 .count();
     }
 
-    boolean hasForked() {
-        return branches.size() > 1;
-    }
-
-    /** Returns the numbers of each branch's results. What tells the branches apart becomes a parameter of the benchmark. */
-    Map<Benchmark, List<Integer>> numbers(Benchmark benchmark) {
+    /** What tells the branches apart becomes a parameter of the benchmark. */
+    private Map<Benchmark, List<SavedResult>> named(Benchmark benchmark, List<SavedResult> results) {
         boolean byFlags = differIn(Conditions::flags);
         boolean byJdk = differIn(Conditions::jdk);
-        Map<Benchmark, List<Integer>> numbers = new HashMap<>();
+        Map<Benchmark, List<SavedResult>> named = new HashMap<>();
         branches.forEach((own, branch) -> {
             SortedMap<String, String> params = new TreeMap<>(benchmark.params());
             if (byFlags) {
@@ -92,9 +101,11 @@ final class Variations {
             if (byJdk) {
                 params.put(JAVA, java(own));
             }
-            numbers.put(new Benchmark(benchmark.name(), benchmark.mode(), params), branch.numbers());
+            named.put(
+                    new Benchmark(benchmark.name(), benchmark.mode(), params),
+                    branch.numbers().stream().map(results::get).toList());
         });
-        return numbers;
+        return named;
     }
 
     /** Returns true unless the parameters of a branch name other conditions. */

@@ -104,6 +104,22 @@ class TrueTimesTest {
         assertThat(wrong).isLessThanOrEqualTo(HISTORIES / 200);
     }
 
+    /** One result is far off, although its interval is narrow. Its build becomes the baseline some commits later. */
+    @ParameterizedTest
+    @ValueSource(doubles = {-0.1, 0.1})
+    void anOutlierAsABaselineMakesOrHidesNoFirmStep(double error) throws IOException {
+        for (int release = 1; release < 12; release++) {
+            for (double later : List.of(0.0, 1 / (1 + error) - 1)) {
+                lines.clear();
+                for (int build = 1; build <= 20; build++) {
+                    double change = build == release ? error : build > 12 ? later : 0;
+                    add(build <= 12 ? "v1" : "c" + release, "c" + build, change, 0.01, 6, USUAL);
+                }
+                assertThat(curve().unsettled()).as("c%d", release).isTrue();
+            }
+        }
+    }
+
     /** Only a comparison with the previous build measures both sides of a step in one environment. */
     @ParameterizedTest
     @CsvSource(
@@ -366,6 +382,35 @@ class TrueTimesTest {
                     .allMatch(curve -> blamed(curve).toList().equals(List.of("c9")));
             assertThat(curve().doubts().stream().anyMatch(doubt -> doubt.reason() == Reason.REVERSED))
                     .isEqualTo(reversed);
+        }
+    }
+
+    /** Two benchmarks move between the files of two shards, which are then joined. A shard may miss a commit, or retry it later. */
+    @Test
+    void noFileOfShardsChangesTheOrderOfCommits() throws IOException {
+        for (int seed = 0; seed < HISTORIES; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            List<List<String>> shards = List.of(new ArrayList<>(), new ArrayList<>());
+            List<String> retried = new ArrayList<>();
+            int moves = random.nextInt(1, 30);
+            int lost = random.nextInt(2, 7);
+            for (int build = 1; build <= 20; build++) {
+                for (int shard = 0; shard < 2; shard++) {
+                    boolean late = build == lost && shard == seed % 2;
+                    addDoublingAt(9, 0, build);
+                    String line = lines.removeLast()
+                            .replace("A.a", build < moves == (shard == 0) ? "A.a" : "B.b")
+                            .replace("\"old\":\"", "\"at\":\"2027-01-%02d\",\"old\":\"".formatted(late ? 30 : build));
+                    (late ? retried : shards.get(seed % 4 < 2 ? shard : 0)).add(line);
+                }
+            }
+            lines.clear();
+            shards.forEach(lines::addAll);
+            lines.addAll(random.nextBoolean() ? retried : List.of());
+            assertThat(curves())
+                    .as("seed %d", seed)
+                    .hasSize(4)
+                    .allMatch(curve -> blamed(curve).toList().equals(List.of("c9")));
         }
     }
 

@@ -7,6 +7,8 @@ import dev.drydock.cli.terminal.Exit;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.CommandLineText;
+import dev.drydock.regression.Benchmark;
+import dev.drydock.regression.history.BenchmarkHistory;
 import dev.drydock.regression.history.ResultHistory;
 import dev.drydock.report.block.Screen;
 import dev.drydock.report.block.Screen.Need;
@@ -17,6 +19,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 
 /**
@@ -47,6 +50,7 @@ record BenchHistory(Path file, List<String> patterns, double margin, boolean jso
                             : file + " has no results for benchmarks whose name matches "
                                     + String.join(" or ", patterns)));
         }
+        warnings(history).forEach(sentence -> err.println("warning: " + Visible.of(sentence)));
         BenchHistoryCurves curves = new BenchHistoryCurves(history);
         if (json) {
             out.print(BenchHistoryJson.of(history));
@@ -65,6 +69,21 @@ record BenchHistory(Path file, List<String> patterns, double margin, boolean jso
         out.flush();
         err.flush();
         return Exit.OK;
+    }
+
+    /** Names what was asked for, and has no curve. */
+    private Stream<String> warnings(ResultHistory history) {
+        List<Benchmark> all = Stream.concat(
+                        history.benchmarks().stream().map(BenchmarkHistory::benchmark), history.unmeasured().stream())
+                .toList();
+        BenchLabels labels = new BenchLabels(all);
+        return Stream.concat(
+                history.unmeasured().stream()
+                        .map(each -> labels.of(each) + " was not checked, because its results have no times or counts"),
+                patterns.stream()
+                        .filter(pattern ->
+                                all.stream().map(Benchmark::name).noneMatch(BenchPatterns.any(List.of(pattern))))
+                        .map(pattern -> "no benchmark has a name that matches " + pattern));
     }
 
     private ResultHistory read() {

@@ -69,7 +69,7 @@ final class BenchHistoryWords {
             sentences.add("time not checked: a step needs " + Steps.SHORTEST + " results on each side");
         }
         builds.forEach((quantity, reasons) -> reasons.forEach((reason, at) -> sentences.add(Visible.of(quantity
-                + " uncertain" + (reason == Reason.NOISY ? "" : " at " + ListText.some(at, NAMED_BUILDS)) + ": "
+                + " uncertain" + (at.contains("") ? "" : " at " + ListText.some(at, NAMED_BUILDS)) + ": "
                 + why(reason)))));
         return sentences;
     }
@@ -80,6 +80,7 @@ final class BenchHistoryWords {
             case NOISY -> "the count is noisy, so only clear changes are listed";
             case MISSING -> "not measured";
             case UNLINKED -> "no earlier result has its baseline";
+            case UNORDERED -> "lines and dates disagree about the order of builds";
             case REVERSED -> "its comparison with a later build is not used";
             case UNCONFIRMED -> "the measurements are inconclusive";
             case GRADUAL -> "the change may have begun earlier";

@@ -273,6 +273,20 @@ public class BenchHistoryTest {
     }
 
     @Test
+    void whatHasNoCurveIsNamed() throws Exception {
+        Files.writeString(file, """
+                {"benchmark":"A.a","verdict":"not checked","old":"v1","new":"c39"}
+                """, StandardOpenOption.APPEND);
+
+        print(List.of("MapStep", "A.a", "Typo"), true);
+
+        assertThat(err.toString().lines())
+                .containsExactly(
+                        "warning: A.a was not checked, because its results have no times or counts",
+                        "warning: no benchmark has a name that matches Typo");
+    }
+
+    @Test
     void flatCurvesAreFlat() {
         assertThat(BenchHistoryCurve.of(new double[] {1, 1.01, 0.99, 1}, 10, "▁▂▃▄▅▆▇█"))
                 .isEqualTo("▅▅▅▅");

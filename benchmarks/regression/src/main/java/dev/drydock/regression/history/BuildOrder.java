@@ -1,0 +1,101 @@
+package dev.drydock.regression.history;
+
+import dev.drydock.regression.Benchmark;
+import dev.drydock.regression.Build;
+import dev.drydock.regression.BuildNames;
+import dev.drydock.regression.ComparedBenchmark;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+
+/**
+ * The names and the order of a file's builds. That is the order of their first lines. One benchmark may have another, if a shard was
+ * retried or files were joined. Dates then decide for all, because either may be right.
+ */
+final class BuildOrder {
+
+    /** The first name of each build, by its stem. */
+    private final Map<String, List<String>> names = new HashMap<>();
+
+    private final List<String> builds = new ArrayList<>();
+    private final Map<String, Integer> numbers = new HashMap<>();
+    private final Map<String, String> earliest = new HashMap<>();
+
+    /**
+     * The results of a benchmark.
+     *
+     * @param certain false if the dates give an order that neither its lines nor those of the file have
+     */
+    record Sorted(List<SavedResult> results, boolean certain) {}
+
+    /** Takes note of the next line. */
+    SavedResult add(ComparedBenchmark result) {
+        SavedResult saved = new SavedResult(firstName(result.oldBuild()), firstName(result.newBuild()), result);
+        if (numbers.putIfAbsent(saved.newBuild(), builds.size()) == null) {
+            builds.add(saved.newBuild());
+        }
+        earliest.merge(saved.newBuild(), result.at(), BinaryOperator.minBy(Comparator.naturalOrder()));
+        return saved;
+    }
+
+    private String firstName(String build) {
+        List<String> known = names.computeIfAbsent(Build.stem(build), _ -> new ArrayList<>());
+        for (String name : known) {
+            if (Build.isSameName(name, build)) {
+                return name;
+            }
+        }
+        known.add(build);
+        return build;
+    }
+
+    /** Returns how many builds have their first line before that of this one. */
+    int number(String build) {
+        return numbers.get(build);
+    }
+
+    String build(int number) {
+        return builds.get(number);
+    }
+
+    /** Sorts the results of each benchmark, given in the order of their lines. */
+    Map<Benchmark, Sorted> sort(Map<Benchmark, List<SavedResult>> all) {
+        boolean agree = all.values().stream().map(BuildOrder::buildsOf).allMatch(own -> own.equals(asInFile(own)));
+        Map<Benchmark, Sorted> sorted = new HashMap<>();
+        all.forEach((benchmark, results) -> sorted.put(benchmark, agree ? new Sorted(results, true) : byDate(results)));
+        return sorted;
+    }
+
+    private List<String> asInFile(List<String> some) {
+        return some.stream().sorted(Comparator.comparingInt(this::number)).toList();
+    }
+
+    private Sorted byDate(List<SavedResult> results) {
+        Set<String> seen = new HashSet<>();
+        Map<SavedResult, String> dates = new IdentityHashMap<>();
+        results.stream()
+                .sorted(Comparator.comparing(each -> each.result().at()))
+                .forEach(each -> {
+                    // A jar that returns may be a revert, which has its own date.
+                    boolean returns = !seen.add(each.newBuild())
+                            && !BuildNames.of(each.newBuild()).checksum().isEmpty();
+                    dates.put(each, returns ? each.result().at() : earliest.get(each.newBuild()));
+                });
+        List<SavedResult> dated = results.stream()
+                .sorted(Comparator.comparing((SavedResult each) -> dates.get(each))
+                        .thenComparingInt(each -> number(each.newBuild())))
+                .toList();
+        List<String> own = buildsOf(results);
+        return new Sorted(dated, List.of(own, asInFile(own)).contains(buildsOf(dated)));
+    }
+
+    private static List<String> buildsOf(List<SavedResult> results) {
+        return results.stream().map(SavedResult::newBuild).distinct().toList();
+    }
+}
