@@ -122,10 +122,7 @@ public final class Builds {
     public Baseline baseline(String words) {
         try {
             checkNamed();
-            if (fallsBackOnDrydock()) {
-                options.notes()
-                        .accept("This folder has no pom.xml or build.gradle, so the benchmarks are Drydock's own.");
-            }
+            noteFallback();
             options.plugins().stream()
                     .skip(1)
                     .forEach(shared -> options.notes()
@@ -374,6 +371,13 @@ public final class Builds {
         return !options.scenarios()
                 && !FileTree.real(options.folder())
                         .startsWith(BuildProject.of(options, machine.home()).folder());
+    }
+
+    /** Tells the user if {@link #fallsBackOnDrydock}. */
+    public void noteFallback() {
+        if (fallsBackOnDrydock()) {
+            options.notes().accept("This folder has no pom.xml or build.gradle, so the benchmarks are Drydock's own.");
+        }
     }
 
     /** The checkout to build if no jar is named. */

@@ -33,12 +33,6 @@ import java.util.stream.Stream;
  * be frequent.
  */
 public final class BuildComparison {
-    /**
-     * Delay before a failure is reported: Ctrl-C also reaches the measured processes, and one may end just before the
-     * comparison stops.
-     */
-    private static final long STOP_MILLIS = 300;
-
     /** The search for the reason of a slowdown takes about as long as this many pairs. */
     private static final int PROFILED_PAIRS = 6;
 
@@ -232,7 +226,7 @@ public final class BuildComparison {
 
     private boolean isStoppedSoon() {
         try {
-            return stop.await(STOP_MILLIS, TimeUnit.MILLISECONDS);
+            return stop.await(BrokenBenchmark.STOP_DELAY.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return true;

@@ -12,8 +12,9 @@ import java.util.SortedMap;
  * @param benchmark its name in results
  * @param file the scenario, which all builds read
  * @param options of {@code drydock run} that change the scenario, such as {@code --set}
+ * @param withPlugins whether the builds have plug-ins, which a run then finds without its option
  */
-public record MeasuredScenario(Benchmark benchmark, Path file, List<String> options) {
+public record MeasuredScenario(Benchmark benchmark, Path file, List<String> options, boolean withPlugins) {
     public MeasuredScenario {
         options = List.copyOf(options);
     }

@@ -118,6 +118,17 @@ public final class ScenarioRace implements Race {
                 .filter(each -> each.benchmark().equals(benchmark))
                 .findFirst()
                 .orElseThrow();
+        try {
+            return round(scenario, moreArguments, watch);
+        } catch (BrokenBenchmark e) {
+            throw scenario.withPlugins()
+                    ? new BrokenBenchmark(
+                            e.getMessage() + "\nTo repeat it with drydock run, add --plugin with that build's jar.")
+                    : e;
+        }
+    }
+
+    private Round round(MeasuredScenario scenario, List<List<String>> moreArguments, RoundWatch watch) {
         List<JavaProcess> processes = new ArrayList<>();
         for (int side = 0; side < builds.size(); side++) {
             TemporaryFolder.delete(out(side));
@@ -139,7 +150,7 @@ public final class ScenarioRace implements Race {
                 .map(turn -> counted(
                         turn, work.computeIfAbsent(turn.side(), this::work).events()))
                 .toList();
-        note(benchmark, List.copyOf(work.values()));
+        note(scenario.benchmark(), List.copyOf(work.values()));
         return new Round(turns, round.cut());
     }
 

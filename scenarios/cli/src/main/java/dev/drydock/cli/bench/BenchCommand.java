@@ -3,10 +3,12 @@ package dev.drydock.cli.bench;
 import dev.drydock.cli.given.Names;
 import dev.drydock.cli.given.ScenarioOptions;
 import dev.drydock.cli.terminal.Console;
+import dev.drydock.cli.terminal.Exit;
 import dev.drydock.cli.terminal.Interruption;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.record.files.FileTree;
+import dev.drydock.regression.BrokenBenchmark;
 import dev.drydock.regression.Build;
 import dev.drydock.regression.build.BuildOptions;
 import dev.drydock.regression.build.Builds;
@@ -26,6 +28,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -301,7 +306,16 @@ public final class BenchCommand implements Callable<Integer> {
             ofScenarios.makePlugins(Optional.empty());
             Function<Boolean, Builds> builds = scenarios -> scenarios ? ofScenarios : builds(false);
             BenchCountsText text = new BenchCountsText(spec.commandLine().getOut(), err, command);
-            return interruption.exitStatus(new BenchCounts(counts, accept, flags, scenario, builds, text).run());
+            BooleanSupplier isStoppedSoon = () -> {
+                LockSupport.parkNanos(BrokenBenchmark.STOP_DELAY.toNanos());
+                return interruption.isAsked();
+            };
+            try {
+                return interruption.exitStatus(
+                        new BenchCounts(counts, accept, flags, scenario, builds, text, isStoppedSoon).run());
+            } catch (CancellationException stopped) {
+                return interruption.exitStatus(Exit.FAILED);
+            }
         }
     }
 

@@ -32,6 +32,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
+import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -69,6 +71,7 @@ final class BenchCounts {
     private final ScenarioOptions scenario;
     private final Function<Boolean, Builds> builds;
     private final BenchCountsText text;
+    private final BooleanSupplier isStoppedSoon;
     private final AcceptedCounts accepted;
     private final BenchSelection selection;
 
@@ -85,6 +88,7 @@ final class BenchCounts {
      * @param flags JMH's part of the command line, with patterns and scenarios; without any of these, everything in the
      *     file is measured
      * @param builds provides those for scenarios if given true, or else those with JMH benchmarks
+     * @param isStoppedSoon asked after a failure; if the user has caused it, the run ends with a {@link CancellationException}
      * @throws InputException if the file cannot be used
      */
     BenchCounts(
@@ -93,13 +97,15 @@ final class BenchCounts {
             BenchFlags flags,
             ScenarioOptions scenario,
             Function<Boolean, Builds> builds,
-            BenchCountsText text) {
+            BenchCountsText text,
+            BooleanSupplier isStoppedSoon) {
         this.file = file;
         this.accept = accept;
         this.flags = flags;
         this.scenario = scenario;
         this.builds = builds;
         this.text = text;
+        this.isStoppedSoon = isStoppedSoon;
         AcceptedCounts lines = read();
         this.accepted = lines.accepting(List.of(), lines.jdk());
         this.selection = new BenchSelection(accepted, accept, flags);
@@ -143,6 +149,9 @@ final class BenchCounts {
         conflicting.forEach(name -> text.note("warning: " + file + " has conflicting lines for " + name
                 + ", and only the first counts; --accept removes the others"));
         List<MeasuredScenario> scenarios = scenarios();
+        if (accepted.all().isEmpty() && !accept && flags.patterns().isEmpty()) {
+            text.note("warning: " + file + " has no counts, so every benchmark is measured, and is new");
+        }
         List<String> patterns = selection.patterns();
         boolean hasMethods = !patterns.isEmpty() || (flags.patterns().isEmpty() && !selection.isWholeFile());
         Optional<Build> build = hasMethods ? Optional.of(buildOfMethods()) : Optional.empty();
@@ -178,6 +187,7 @@ final class BenchCounts {
             throw new InputException(file + " has counts of your own benchmarks, but this folder has no pom.xml or"
                     + " build.gradle: run the command in your project, or use --jar or --build");
         }
+        available.noteFallback();
         return available.current();
     }
 
@@ -206,6 +216,9 @@ final class BenchCounts {
     }
 
     private void add(CountFinding finding) {
+        if (finding instanceof CountFinding.Broken && isStoppedSoon.getAsBoolean()) {
+            throw new CancellationException();
+        }
         findings.add(finding);
         text.print(finding);
     }

@@ -62,6 +62,11 @@ final class BenchPatterns {
                         + hint(patterns.getFirst(), names));
     }
 
+    /** Returns the word that selects a benchmark, and none with a longer name. */
+    static String exactly(Benchmark benchmark) {
+        return benchmark.isScenario() ? benchmark.name() : "^" + benchmark.name() + "$";
+    }
+
     /** Matches the names that contain one of the patterns, as JMH does. */
     static Predicate<String> any(List<String> patterns) {
         List<Pattern> compiled = new ArrayList<>();

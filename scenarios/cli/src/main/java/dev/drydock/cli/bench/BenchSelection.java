@@ -60,7 +60,7 @@ record BenchSelection(AcceptedCounts accepted, boolean accept, BenchFlags flags)
                 if (benchmark.isScenario()) {
                     scenarios.add(benchmark.name());
                 } else {
-                    values.putIfAbsent(benchmark.name(), valuesOf(benchmark.name(), found));
+                    values.putIfAbsent(BenchPatterns.exactly(benchmark), valuesOf(benchmark.name(), found));
                 }
             }
         }
@@ -70,11 +70,11 @@ record BenchSelection(AcceptedCounts accepted, boolean accept, BenchFlags flags)
                     .map(CountFinding::benchmark)
                     .filter(not(Benchmark::isScenario))
                     .limit(1)
-                    .forEach(method -> values.put(method.name(), valuesOf(method.name(), found)));
+                    .forEach(method -> values.put(BenchPatterns.exactly(method), valuesOf(method.name(), found)));
         }
         Map<List<String>, List<String>> names = new LinkedHashMap<>();
         values.forEach((name, words) ->
-                names.computeIfAbsent(words, any -> new ArrayList<>()).add("^" + name + "$"));
+                names.computeIfAbsent(words, any -> new ArrayList<>()).add(name));
         names.values().stream().limit(1).forEach(first -> first.addAll(scenarios));
         return names.entrySet().stream()
                 .map(each -> Stream.of(each.getValue(), each.getKey(), flags.without())

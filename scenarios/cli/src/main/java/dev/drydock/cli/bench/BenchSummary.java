@@ -180,7 +180,7 @@ record BenchSummary(
         List<ComparedBenchmark> near =
                 unclear.stream().filter(BenchSummary::isWorthMore).toList();
         List<String> names = Stream.concat(unmeasured().stream(), near.stream().map(ComparedBenchmark::benchmark))
-                .map(Benchmark::name)
+                .map(BenchPatterns::exactly)
                 .distinct()
                 .toList();
         if (names.isEmpty()) {

@@ -93,6 +93,7 @@ final class ScenarioBenchmarks {
             words.addAll(List.of("--set", "measure.warmup=0s"));
         }
         Benchmark benchmark = MeasuredScenario.benchmark(given.shortest(), new TreeMap<>(options.changedKeys()));
-        return new MeasuredScenario(benchmark, given.file(), words);
+        return new MeasuredScenario(
+                benchmark, given.file(), words, !options.plugins().isEmpty());
     }
 }

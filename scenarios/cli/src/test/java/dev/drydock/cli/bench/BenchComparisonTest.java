@@ -95,12 +95,7 @@ class BenchComparisonTest {
                 new ComparisonOrigin("old", "new", "a machine", "", ""),
                 result -> List.of("its reason"));
         BenchComparison shown = new BenchComparison(
-                20,
-                (names, pairs) -> List.of("again"),
-                strict,
-                json,
-                file,
-                new BenchmarkJava(Path.of("jdk"), "17.0.9", 17));
+                20, (names, pairs) -> names, strict, json, file, new BenchmarkJava(Path.of("jdk"), "17.0.9", 17));
         try (Interruption interruption = new Interruption(new PrintWriter(err), "")) {
             return shown.run(comparison, budget, new PrintWriter(out), new PrintWriter(err), interruption)
                     .exitStatus();
@@ -151,7 +146,7 @@ class BenchComparisonTest {
                 2 not checked; 1 s on JDK 17.0.9
                 Exit status 3: nothing was compared
                 This compares what is left:
-                  again
+                  '^org.example.A.a$' '^org.example.B.b$'
                 """);
         strict = true;
         assertThat(compare(same, true, Optional.empty())).isEqualTo(Exit.FAILED);

@@ -125,7 +125,7 @@ class BenchCountsTest {
         BenchCountsText text =
                 new BenchCountsText(new PrintWriter(new StringWriter()), new PrintWriter(err), List.of());
 
-        new BenchCounts(file, false, flags, null, null, text).run();
+        new BenchCounts(file, false, flags, null, null, text, () -> false).run();
 
         assertThat(err.toString().split("\\s")).contains("warning:", flag);
     }
@@ -177,7 +177,7 @@ class BenchCountsTest {
         BenchFlags flags = new BenchFlags();
         flags.add("-t4", Optional::empty);
 
-        new BenchCounts(file, false, flags, null, null, text).run();
+        new BenchCounts(file, false, flags, null, null, text, () -> false).run();
 
         assertThat(err.toString())
                 .contains("conflicting lines for merged.yaml", "does not record flags")

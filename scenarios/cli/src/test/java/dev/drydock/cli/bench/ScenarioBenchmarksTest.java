@@ -120,11 +120,11 @@ class ScenarioBenchmarksTest {
     void aBuildThatCannotRunTheScenarioSaysWhy() throws Exception {
         Path file = Files.writeString(folder.resolve("wrong.yaml"), "scenario: Wrong\nduration: -1s\n");
         MeasuredScenario scenario =
-                new MeasuredScenario(MeasuredScenario.benchmark("wrong", new TreeMap<>()), file, List.of());
+                new MeasuredScenario(MeasuredScenario.benchmark("wrong", new TreeMap<>()), file, List.of(), true);
         try (ScenarioRace race = race(scenario)) {
             assertThatThrownBy(() -> race.round(scenario.benchmark()))
                     .isInstanceOf(BrokenBenchmark.class)
-                    .hasMessageContaining("duration");
+                    .hasMessageContainingAll("duration", "add --plugin");
         }
     }
 
