@@ -23,8 +23,8 @@ final class BuildOrder {
     /** The first name of each build, by its stem. */
     private final Map<String, List<String>> names = new HashMap<>();
 
-    private final List<String> builds = new ArrayList<>();
     private final Map<String, Integer> numbers = new HashMap<>();
+    private final Comparator<String> byLine = Comparator.comparing(numbers::get);
     private final Map<String, String> earliest = new HashMap<>();
 
     /**
@@ -34,12 +34,13 @@ final class BuildOrder {
      */
     record Sorted(List<SavedResult> results, boolean certain) {}
 
+    /** All measured builds in order, and the results of each benchmark. */
+    record Ordered(List<String> builds, Map<Benchmark, Sorted> benchmarks) {}
+
     /** Takes note of the next line. */
     SavedResult add(ComparedBenchmark result) {
         SavedResult saved = new SavedResult(firstName(result.oldBuild()), firstName(result.newBuild()), result);
-        if (numbers.putIfAbsent(saved.newBuild(), builds.size()) == null) {
-            builds.add(saved.newBuild());
-        }
+        numbers.putIfAbsent(saved.newBuild(), numbers.size());
         earliest.merge(saved.newBuild(), result.at(), BinaryOperator.minBy(Comparator.naturalOrder()));
         return saved;
     }
@@ -55,25 +56,24 @@ final class BuildOrder {
         return build;
     }
 
-    /** Returns how many builds have their first line before that of this one. */
-    int number(String build) {
-        return numbers.get(build);
-    }
-
-    String build(int number) {
-        return builds.get(number);
-    }
-
     /** Sorts the results of each benchmark, given in the order of their lines. */
-    Map<Benchmark, Sorted> sort(Map<Benchmark, List<SavedResult>> all) {
+    Ordered sort(Map<Benchmark, List<SavedResult>> all) {
         boolean agree = all.values().stream().map(BuildOrder::buildsOf).allMatch(own -> own.equals(asInFile(own)));
         Map<Benchmark, Sorted> sorted = new HashMap<>();
         all.forEach((benchmark, results) -> sorted.put(benchmark, agree ? new Sorted(results, true) : byDate(results)));
-        return sorted;
+        return new Ordered(
+                numbers.keySet().stream()
+                        .sorted(
+                                agree
+                                        ? byLine
+                                        : Comparator.<String, String>comparing(earliest::get)
+                                                .thenComparing(byLine))
+                        .toList(),
+                sorted);
     }
 
     private List<String> asInFile(List<String> some) {
-        return some.stream().sorted(Comparator.comparingInt(this::number)).toList();
+        return some.stream().sorted(byLine).toList();
     }
 
     private Sorted byDate(List<SavedResult> results) {
@@ -89,7 +89,7 @@ final class BuildOrder {
                 });
         List<SavedResult> dated = results.stream()
                 .sorted(Comparator.comparing((SavedResult each) -> dates.get(each))
-                        .thenComparingInt(each -> number(each.newBuild())))
+                        .thenComparing(SavedResult::newBuild, byLine))
                 .toList();
         List<String> own = buildsOf(results);
         return new Sorted(dated, List.of(own, asInFile(own)).contains(buildsOf(dated)));

@@ -53,11 +53,13 @@ public record ResultHistory(
                 result -> saved.computeIfAbsent(result.benchmark(), _ -> new ArrayList<>())
                         .add(order.add(result)));
         Map<Benchmark, Sorted> branches = new HashMap<>();
-        order.sort(saved)
+        BuildOrder.Ordered ordered = order.sort(saved);
+        ordered.benchmarks()
                 .forEach((benchmark, sorted) -> Variations.split(benchmark, sorted.results())
                         .forEach((branch, own) -> branches.put(branch, new Sorted(own, sorted.certain()))));
         LaterBuilds later = new LaterBuilds(
-                order, branches.values().stream().map(Sorted::results).toList());
+                ordered.builds(),
+                branches.values().stream().map(Sorted::results).toList());
         Map<Boolean, List<BenchmarkHistory>> empty =
                 branches.keySet().stream().filter(wanted).sorted(ORDER).toList().parallelStream()
                         .map(branch -> history(branch, branches.get(branch), later, margin))

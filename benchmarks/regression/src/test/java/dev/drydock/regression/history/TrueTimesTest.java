@@ -414,6 +414,17 @@ class TrueTimesTest {
         }
     }
 
+    /** The file of a shard that began later comes first. The other shard's benchmark stops. */
+    @Test
+    void joinedFilesShowWhichBenchmarkHasStopped() throws IOException {
+        for (int line = 11; line <= 35; line++) {
+            int build = line <= 20 ? line : line - 20;
+            add("v1", "c" + build, 0, 0.01, 6, "\"at\":\"2027-01-%02d\"".formatted(build));
+            lines.add(lines.removeLast().replace("A.a", line <= 20 ? "A.a" : "B.b"));
+        }
+        assertThat(curves()).map(Curve::doubts).containsExactly(List.of(), List.of(new Doubt(Reason.MISSING, "c16")));
+    }
+
     private void addDoublingAt(int slower, int old, int build) {
         int before = old < slower ? 100 : 200;
         int after = build < slower ? 100 : 200;
