@@ -160,7 +160,7 @@ public final class Builds {
         }
         boolean saves = saveTo.filter(Files::exists).isPresent() && FileTree.isSame(saveTo.get(), path(named.name()));
         String files = new BuildFiles(current).checksum();
-        Predicate<ComparedBenchmark> own = result -> saves && isOf(result, current.name(), files);
+        Predicate<ComparedBenchmark> own = result -> saves && SavedBaseline.isOf(result, current.name(), files);
         if (named.saved().stream().allMatch(own)) {
             options.notes()
                     .accept("warning: " + named.name()
@@ -168,19 +168,6 @@ public final class Builds {
                             + " Name an older build with --against.");
         }
         return saved(SavedBaseline.among(named.saved(), own, wanted));
-    }
-
-    /**
-     * The same code has another name if its jar was built again, if that was not necessary this time, or if a file that is not part
-     * of it has changed.
-     */
-    private static boolean isOf(ComparedBenchmark result, String build, String files) {
-        String name = result.newBuild();
-        BuildNames now = BuildNames.of(build);
-        boolean otherCommit =
-                BuildNames.of(name).checksum().isEmpty() && now.namesCommit() && !Build.isSameName(name, now.start());
-        return Build.isSameName(name, build)
-                || (!otherCommit && result.newFiles().equals(files));
     }
 
     private OldFile read(Path file, String words) throws IOException {

@@ -3,6 +3,7 @@ package dev.drydock.regression.build;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
 import dev.drydock.regression.Benchmark;
+import dev.drydock.regression.Build;
 import dev.drydock.regression.BuildNames;
 import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.build.BuildCache.Kept;
@@ -64,6 +65,19 @@ record SavedBaseline(String name, List<ComparedBenchmark> results) {
                         .getLast()
                         .newBuild(),
                 last.values().stream().flatMap(List::stream).toList());
+    }
+
+    /**
+     * The same code has another name if its jar was built again, if that was not necessary this time, or if a file that is not part
+     * of it has changed.
+     */
+    static boolean isOf(ComparedBenchmark result, String build, String files) {
+        String name = result.newBuild();
+        BuildNames now = BuildNames.of(build);
+        boolean otherCommit =
+                BuildNames.of(name).checksum().isEmpty() && now.namesCommit() && !Build.isSameName(name, now.start());
+        return Build.isSameName(name, build)
+                || (!otherCommit && result.newFiles().equals(files));
     }
 
     private static List<ComparedBenchmark> preferring(List<ComparedBenchmark> all, Predicate<ComparedBenchmark> good) {

@@ -7,18 +7,19 @@ import dev.drydock.regression.ComparedBenchmark;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * The names and the order of a file's builds. That is the order of their first lines. One benchmark may have another, if a shard was
  * retried or files were joined. Dates then decide for all, because either may be right.
  */
 final class BuildOrder {
+
+    private static final BinaryOperator<String> EARLIER = BinaryOperator.minBy(Comparator.naturalOrder());
 
     /** The first name of each build, by its stem. */
     private final Map<String, List<String>> names = new HashMap<>();
@@ -41,7 +42,7 @@ final class BuildOrder {
     SavedResult add(ComparedBenchmark result) {
         SavedResult saved = new SavedResult(firstName(result.oldBuild()), firstName(result.newBuild()), result);
         numbers.putIfAbsent(saved.newBuild(), numbers.size());
-        earliest.merge(saved.newBuild(), result.at(), BinaryOperator.minBy(Comparator.naturalOrder()));
+        earliest.merge(saved.newBuild(), result.at(), EARLIER);
         return saved;
     }
 
@@ -61,15 +62,9 @@ final class BuildOrder {
         boolean agree = all.values().stream().map(BuildOrder::buildsOf).allMatch(own -> own.equals(asInFile(own)));
         Map<Benchmark, Sorted> sorted = new HashMap<>();
         all.forEach((benchmark, results) -> sorted.put(benchmark, agree ? new Sorted(results, true) : byDate(results)));
+        Comparator<String> order = agree ? byLine : Comparator.comparing(earliest::get);
         return new Ordered(
-                numbers.keySet().stream()
-                        .sorted(
-                                agree
-                                        ? byLine
-                                        : Comparator.<String, String>comparing(earliest::get)
-                                                .thenComparing(byLine))
-                        .toList(),
-                sorted);
+                numbers.keySet().stream().sorted(order.thenComparing(byLine)).toList(), sorted);
     }
 
     private List<String> asInFile(List<String> some) {
@@ -77,19 +72,16 @@ final class BuildOrder {
     }
 
     private Sorted byDate(List<SavedResult> results) {
-        Set<String> seen = new HashSet<>();
-        Map<SavedResult, String> dates = new IdentityHashMap<>();
-        results.stream()
-                .sorted(Comparator.comparing(each -> each.result().at()))
-                .forEach(each -> {
-                    // A jar that returns may be a revert, which has its own date.
-                    boolean returns = !seen.add(each.newBuild())
-                            && !BuildNames.of(each.newBuild()).checksum().isEmpty();
-                    dates.put(each, returns ? each.result().at() : earliest.get(each.newBuild()));
-                });
+        Map<String, String> first = results.stream()
+                .collect(Collectors.toMap(
+                        SavedResult::newBuild, each -> each.result().at(), EARLIER));
+        // A jar that returns may be a revert, which has its own date.
+        Function<SavedResult, String> date = each -> each.result().at().equals(first.get(each.newBuild()))
+                        || BuildNames.of(each.newBuild()).checksum().isEmpty()
+                ? earliest.get(each.newBuild())
+                : each.result().at();
         List<SavedResult> dated = results.stream()
-                .sorted(Comparator.comparing((SavedResult each) -> dates.get(each))
-                        .thenComparing(SavedResult::newBuild, byLine))
+                .sorted(Comparator.comparing(date).thenComparing(SavedResult::newBuild, byLine))
                 .toList();
         List<String> own = buildsOf(results);
         return new Sorted(dated, List.of(own, asInFile(own)).contains(buildsOf(dated)));
