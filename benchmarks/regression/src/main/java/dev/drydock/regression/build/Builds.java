@@ -63,13 +63,12 @@ public final class Builds {
         try {
             if (options.command().isPresent()) {
                 Built built = made.isPresent() ? made.get() : project().current();
-                return finished(
-                        options.jar().isPresent()
-                                ? unlessLeftOver(built, options.jar().get())
-                                : built);
+                return options.jar().isPresent()
+                        ? ofJar(unlessLeftOver(built, options.jar().get()))
+                        : finished(built);
             }
             if (options.jar().isPresent()) {
-                return finished(named(options.jar().get()));
+                return ofJar(named(options.jar().get()));
             }
             return options.scenarios()
                     ? new ScenarioBuilds(options, machine, kept).current()
@@ -331,6 +330,21 @@ public final class Builds {
         return !options.scenarios()
                 && BuildProject.of(options, machine.home())
                         .produces(options.folder().resolve(jar));
+    }
+
+    /** Finishes the build of --jar. Unless it contains Drydock, it is a version of the first plug-in. */
+    private Build ofJar(Built built) throws IOException {
+        Path jar = options.jar().orElseThrow();
+        if (!options.plugins().isEmpty() && !ClassPath.contains(built.kept().classPath(), ClassPath.DRYDOCK)) {
+            Path first = options.plugins().getFirst();
+            if (!FileTree.isSame(
+                    options.folder().resolve(first), options.folder().resolve(jar))) {
+                options.notes()
+                        .accept("warning: " + jar + " is measured in place of " + first
+                                + "; remove --jar to measure that.");
+            }
+        }
+        return finished(built);
     }
 
     /** Checks that a build contains what is to be measured. */

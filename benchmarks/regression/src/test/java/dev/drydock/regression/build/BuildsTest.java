@@ -619,6 +619,9 @@ class BuildsTest {
                 .singleElement()
                 .asString()
                 .contains("second.jar");
+        assertThat(notes).noneMatch(note -> note.contains("in place of"));
+        assertThat(versions(builds.current())).containsExactly("app", "methods", "second");
+        assertThat(notes.getLast()).startsWith("warning: methods.jar is measured in place of first.jar");
     }
 
     private static List<String> versions(Build build) throws IOException {
