@@ -11,11 +11,13 @@ import java.util.List;
  *
  * @param curves first the times, then the counts by name
  * @param perEvent true if its times are those of one event, because the number of events differs between builds
+ * @param unchecked the quantities besides the score that no result has measured
  */
-public record BenchmarkHistory(Benchmark benchmark, List<Curve> curves, boolean perEvent) {
+public record BenchmarkHistory(Benchmark benchmark, List<Curve> curves, boolean perEvent, List<String> unchecked) {
 
     public BenchmarkHistory {
         curves = List.copyOf(curves);
+        unchecked = List.copyOf(unchecked);
     }
 
     /** Returns the date of its last step; empty if it has none. */

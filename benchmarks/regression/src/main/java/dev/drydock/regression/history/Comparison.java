@@ -5,7 +5,7 @@ import java.util.Comparator;
 /**
  * Two builds, by their names in the history. Results that repeat each other have the same comparison.
  *
- * @param place the first round that measured the newer build
+ * @param place of the newer build among the {@link Places}
  * @param round the number of results before its first
  */
 record Comparison(String oldBuild, String newBuild, int place, int round) {

@@ -1,6 +1,5 @@
 package dev.drydock.regression.history;
 
-import dev.drydock.regression.BuildNames;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -8,45 +7,37 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Decides which results of a benchmark repeat each other, and where each belongs. A commit that comes back is measured again, and
- * keeps its place. An equal jar may be a revert, unless it comes at once, or its result is a copy, as in merged files.
- */
+/** Decides which results of a benchmark repeat each other: those of the same builds in one place, and copies, as in merged files. */
 final class Comparisons {
 
     private final List<Comparison> all = new ArrayList<>();
 
     /** By what a result that repeats one has in common with it. */
-    private final Map<List<String>, Comparison> repeated = new HashMap<>();
+    private final Map<List<?>, Comparison> repeated = new HashMap<>();
 
-    /** The place of each commit, and the first of each jar. */
+    /** The first place of each build. */
     private final Map<String, Integer> places = new HashMap<>();
 
-    /** Returns the comparison of a further result; empty if it measures an earlier commit against a later build. */
-    Optional<Comparison> add(String oldBuild, String newBuild, String at) {
-        int round = all.size();
-        int place = places.computeIfAbsent(newBuild, _ -> round);
-        Comparison own;
-        if (BuildNames.of(newBuild).checksum().isEmpty()) {
-            List<String> builds = List.of(oldBuild, newBuild);
-            if (!repeated.containsKey(builds) && places.getOrDefault(oldBuild, place) > place) {
+    /** Returns the comparison of a further result; empty if its baseline has a later place. */
+    Optional<Comparison> add(SavedResult saved, int place) {
+        List<?> placed = List.of(saved.oldBuild(), saved.newBuild(), place);
+        String at = saved.result().at();
+        List<?> dated = at.isEmpty() ? placed : List.of(saved.oldBuild(), saved.newBuild(), at);
+        Comparison own = repeated.getOrDefault(dated, repeated.get(placed));
+        if (own == null) {
+            if (places.getOrDefault(saved.oldBuild(), place) > place) {
                 return Optional.empty();
             }
-            own = repeated.computeIfAbsent(builds, _ -> new Comparison(oldBuild, newBuild, place, round));
-        } else {
-            Comparison next = ofJar(new Comparison(oldBuild, newBuild, round, round));
-            own = at.isEmpty() ? next : repeated.computeIfAbsent(List.of(oldBuild, newBuild, at), _ -> next);
+            own = new Comparison(saved.oldBuild(), saved.newBuild(), place, all.size());
         }
+        places.putIfAbsent(saved.newBuild(), place);
+        repeated.putIfAbsent(placed, own);
+        repeated.putIfAbsent(dated, own);
         all.add(own);
         return Optional.of(own);
     }
 
-    private Comparison ofJar(Comparison next) {
-        Comparison last = all.isEmpty() ? next : all.getLast();
-        return last.oldBuild().equals(next.oldBuild()) && last.newBuild().equals(next.newBuild()) ? last : next;
-    }
-
-    /** Returns those of all results so far, in the order of the file. */
+    /** Returns those of all results so far, in the order of their lines. */
     List<Comparison> all() {
         return Collections.unmodifiableList(all);
     }

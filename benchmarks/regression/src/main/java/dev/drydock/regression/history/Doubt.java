@@ -16,7 +16,7 @@ public record Doubt(Reason reason, String build) {
         MISSING,
         /** No earlier result has measured the baseline, so a new curve begins. */
         UNLINKED,
-        /** Lines and dates disagree about the order of the builds. */
+        /** Neither the file's lines nor its dates have the builds in the curve's order. */
         UNORDERED,
         /** A result compares a commit with a later build, and is left out. */
         REVERSED,

@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
@@ -163,24 +162,12 @@ public final class ResultFile {
      * @throws InputException if the file does not exist or contains something else
      */
     public static Contents read(Path path) {
-        List<ComparedBenchmark> results = new ArrayList<>();
-        Optional<String> warning = read(path, results::add);
-        return new Contents(results, warning.stream().toList());
-    }
-
-    /**
-     * Passes on one result at a time.
-     *
-     * @return a sentence about skipped lines
-     * @throws InputException like {@link #read(Path)}
-     */
-    public static Optional<String> read(Path path, Consumer<ComparedBenchmark> results) {
         if (Files.exists(path) && !Files.isRegularFile(path) && !Files.isDirectory(path)) {
             throw new InputException(
                     path + " must be a regular file, which can be read twice: save its contents first");
         }
         requireResults(path);
-        Reading reading = new Reading(results);
+        Reading reading = new Reading();
         try (BufferedReader lines = reader(path)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 reading.add(line);
@@ -189,26 +176,23 @@ public final class ResultFile {
             throw unreadable(path, problem);
         }
         reading.finish();
-        return switch (reading.damaged) {
-            case 0 -> Optional.empty();
-            case 1 -> Optional.of(path + ": line " + reading.first + " is not a complete result and was" + " skipped");
+        List<String> warnings = switch (reading.damaged) {
+            case 0 -> List.of();
+            case 1 -> List.of(path + ": line " + reading.first + " is not a complete result and was skipped");
             default ->
-                Optional.of(path + ": " + reading.damaged
+                List.of(path + ": " + reading.damaged
                         + " lines are not complete results and were skipped; the first is line " + reading.first);
         };
+        return new Contents(reading.results, warnings);
     }
 
-    /** Parses a batch of lines on all processors, and passes on the results in order. */
+    /** Parses a batch of lines on all processors, and keeps the results in order. */
     private static final class Reading {
-        private final Consumer<ComparedBenchmark> results;
+        private final List<ComparedBenchmark> results = new ArrayList<>();
         private final List<String> lines = new ArrayList<>();
         private int before;
         private int damaged;
         private int first;
-
-        private Reading(Consumer<ComparedBenchmark> results) {
-            this.results = results;
-        }
 
         void add(String line) {
             lines.add(line);
@@ -221,7 +205,7 @@ public final class ResultFile {
             for (Optional<ComparedBenchmark> result :
                     lines.parallelStream().map(Reading::parse).toList()) {
                 before++;
-                result.ifPresent(results);
+                result.ifPresent(results::add);
                 if (result.isEmpty()
                         && !lines.get((before - 1) % LINES_AT_A_TIME).isBlank()) {
                     first = damaged++ == 0 ? before : first;

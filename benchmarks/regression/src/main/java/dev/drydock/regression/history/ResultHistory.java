@@ -2,7 +2,7 @@ package dev.drydock.regression.history;
 
 import dev.drydock.protocol.InputException;
 import dev.drydock.regression.Benchmark;
-import dev.drydock.regression.history.BuildOrder.Sorted;
+import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.history.Doubt.Reason;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,41 +46,39 @@ public record ResultHistory(
      * @throws InputException if it is not a results file
      */
     public static ResultHistory read(Path file, double margin, Predicate<Benchmark> wanted) {
-        BuildOrder order = new BuildOrder();
-        Map<Benchmark, List<SavedResult>> saved = new HashMap<>();
-        Optional<String> warning = ResultFile.read(
-                file,
-                result -> saved.computeIfAbsent(result.benchmark(), _ -> new ArrayList<>())
-                        .add(order.add(result)));
-        Map<Benchmark, Sorted> branches = new HashMap<>();
-        BuildOrder.Ordered ordered = order.sort(saved);
-        ordered.benchmarks()
-                .forEach((benchmark, sorted) -> Variations.split(benchmark, sorted.results())
-                        .forEach((branch, own) -> branches.put(branch, new Sorted(own, sorted.certain()))));
-        LaterBuilds later = new LaterBuilds(
-                ordered.builds(),
-                branches.values().stream().map(Sorted::results).toList());
+        ResultFile.Contents contents = ResultFile.read(file);
+        List<ComparedBenchmark> lines = contents.results();
+        Map<Benchmark, List<SavedResult>> branches = new HashMap<>();
+        SavedResult.of(lines).stream()
+                .collect(Collectors.groupingBy(each -> each.result().benchmark()))
+                .forEach((benchmark, own) -> branches.putAll(Variations.split(benchmark, own)));
+        Places places = new Places(branches.values());
+        LaterBuilds later = new LaterBuilds(places.builds(), branches.values());
         Map<Boolean, List<BenchmarkHistory>> empty =
                 branches.keySet().stream().filter(wanted).sorted(ORDER).toList().parallelStream()
-                        .map(branch -> history(branch, branches.get(branch), later, margin))
+                        .map(branch -> {
+                            List<SavedResult> own = branches.get(branch);
+                            return new ResultSeries(branch, own, places.of(own))
+                                    .history(margin, doubts(own, places, later));
+                        })
                         .collect(Collectors.partitioningBy(each -> each.curves().isEmpty()));
         return new ResultHistory(
                 empty.get(false),
                 empty.get(true).stream().map(BenchmarkHistory::benchmark).toList(),
-                saved.keySet().stream()
+                (int) lines.stream()
+                        .map(ComparedBenchmark::benchmark)
                         .filter(wanted)
-                        .mapToInt(each -> saved.get(each).size())
-                        .sum(),
-                warning);
+                        .count(),
+                contents.warnings().stream().findFirst());
     }
 
-    private static BenchmarkHistory history(Benchmark branch, Sorted sorted, LaterBuilds later, double margin) {
-        ResultSeries series = new ResultSeries(branch);
-        sorted.results().forEach(series::add);
-        later.after(sorted.results()).ifPresent(build -> series.add(new Doubt(Reason.MISSING, build)));
-        if (!sorted.certain()) {
-            series.add(new Doubt(Reason.UNORDERED, ""));
+    /** Returns what the rest of the file leaves open about the results of a branch. */
+    private static List<Doubt> doubts(List<SavedResult> own, Places places, LaterBuilds later) {
+        List<Doubt> doubts = new ArrayList<>();
+        later.after(own).ifPresent(build -> doubts.add(new Doubt(Reason.MISSING, build)));
+        if (!places.isCertain(own)) {
+            doubts.add(new Doubt(Reason.UNORDERED, ""));
         }
-        return series.history(margin);
+        return doubts;
     }
 }

@@ -1,5 +1,6 @@
 package dev.drydock.regression.history;
 
+import dev.drydock.regression.AllocatedBytes;
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark;
@@ -12,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Results of one benchmark that continue each other. */
@@ -23,33 +26,33 @@ final class ResultSeries {
 
     private final Comparisons compared = new Comparisons();
 
-    /** Those that concern the whole benchmark. */
-    private final List<Doubt> doubts = new ArrayList<>();
+    private final List<Doubt> reversed = new ArrayList<>();
 
     /** The builds that were last measured with another JDK or other flags than the benchmark's name says. */
     private final Set<String> borrowed = new HashSet<>();
 
     private final EventUnit unit = new EventUnit();
 
-    ResultSeries(Benchmark benchmark) {
+    /** The quantities that a comparison should have, whether or not any does. */
+    private final SortedSet<String> expected = new TreeSet<>(Set.of(AllocatedBytes.NAME));
+
+    /** @param places of each result */
+    ResultSeries(Benchmark benchmark, List<SavedResult> results, List<Integer> places) {
         this.benchmark = benchmark;
-    }
-
-    void add(SavedResult saved) {
-        compared.add(saved.oldBuild(), saved.newBuild(), saved.result().at())
-                .ifPresentOrElse(
-                        comparison -> add(comparison, saved.result()),
-                        () -> add(new Doubt(Reason.REVERSED, saved.newBuild())));
-    }
-
-    void add(Doubt doubt) {
-        doubts.add(doubt);
+        for (int i = 0; i < results.size(); i++) {
+            SavedResult saved = results.get(i);
+            compared.add(saved, places.get(i))
+                    .ifPresentOrElse(
+                            comparison -> add(comparison, saved.result()),
+                            () -> reversed.add(new Doubt(Reason.REVERSED, saved.newBuild())));
+        }
     }
 
     private void add(Comparison comparison, ComparedBenchmark result) {
         Map<String, Change> times = new TreeMap<>();
         result.time().ifPresent(time -> times.put(Curve.TIME, time));
         result.parts().forEach((name, time) -> times.put(Curve.TIME_OF + name, time));
+        result.parts().keySet().forEach(name -> expected.add(Curve.TIME_OF + name));
         times.values()
                 .removeIf(time -> !(time.value() > -1 && Double.isFinite(time.value()))
                         || time.verdict() == BuildVerdict.NOT_CHECKED);
@@ -77,7 +80,7 @@ final class ResultSeries {
     }
 
     /** Returns the curves of all quantities. The first has the doubts about the whole benchmark. */
-    BenchmarkHistory history(double margin) {
+    BenchmarkHistory history(double margin, List<Doubt> doubts) {
         List<Curve> all = new ArrayList<>();
         quantities.forEach((quantity, levels) -> {
             List<Curve> own = levels.curves(quantity, margin);
@@ -85,7 +88,7 @@ final class ResultSeries {
             own.stream().skip(1).map(Curve::unlinked).forEach(all::add);
         });
         if (!all.isEmpty()) {
-            all.set(0, all.getFirst().with(doubts));
+            all.set(0, all.getFirst().with(doubts).with(reversed));
         }
         List<Curve> curves = all.stream()
                 .map(curve -> curve.with(curve.steps().stream()
@@ -94,6 +97,10 @@ final class ResultSeries {
                         .map(build -> new Doubt(Reason.BORROWED, build))
                         .toList()))
                 .toList();
-        return new BenchmarkHistory(benchmark, curves, unit.isPerEvent());
+        return new BenchmarkHistory(
+                benchmark,
+                curves,
+                unit.isPerEvent(),
+                expected.stream().filter(name -> !quantities.containsKey(name)).toList());
     }
 }

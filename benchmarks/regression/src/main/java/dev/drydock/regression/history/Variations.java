@@ -33,13 +33,16 @@ final class Variations {
 
     private Variations() {}
 
-    /** Returns the results of each branch. */
+    /** Returns the results of each branch, in the order of their lines. */
     static Map<Benchmark, List<SavedResult>> split(Benchmark benchmark, List<SavedResult> results) {
+        List<SavedResult> dated = results.stream()
+                .sorted(Comparator.comparingInt(SavedResult::moment))
+                .toList();
         Variations variations = new Variations();
-        for (int number = 0; number < results.size(); number++) {
-            variations.add(number, results.get(number));
+        for (int number = 0; number < dated.size(); number++) {
+            variations.add(number, dated.get(number));
         }
-        return variations.branches.size() > 1 ? variations.named(benchmark, results) : Map.of(benchmark, results);
+        return variations.branches.size() > 1 ? variations.named(benchmark, dated) : Map.of(benchmark, results);
     }
 
     private void add(int number, SavedResult saved) {
@@ -103,7 +106,10 @@ final class Variations {
             }
             named.put(
                     new Benchmark(benchmark.name(), benchmark.mode(), params),
-                    branch.numbers().stream().map(results::get).toList());
+                    branch.numbers().stream()
+                            .map(results::get)
+                            .sorted(Comparator.comparingInt(SavedResult::line))
+                            .toList());
         });
         return named;
     }

@@ -7,11 +7,15 @@ import dev.drydock.stats.Steps.Step;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.SortedMap;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -412,6 +416,64 @@ class TrueTimesTest {
                     .hasSize(4)
                     .allMatch(curve -> blamed(curve).toList().equals(List.of("c9")));
         }
+    }
+
+    /**
+     * Two benchmarks run on two JDKs. One JDK lags behind, and the other may skip a build. Any job of another build may come late, or twice. The jobs save to one file, or each to its own,
+     * and those are joined.
+     */
+    @Test
+    void noLateJobOrJoinedFileMovesAStep() throws IOException {
+        for (int seed = 0; seed < HISTORIES; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            boolean jars = seed % 3 == 0;
+            SortedMap<Integer, String> dated = new TreeMap<>();
+            int lag = 1000 * random.nextInt(4);
+            int skipped = seed % 2 == 0 ? 0 : List.of(7, 10).get(random.nextInt(2));
+            for (int build = 1; build <= 20; build++) {
+                int late = build == skipped ? -1 : random.nextInt(16);
+                for (int job = build == skipped ? 1 : 0; job < 4; job += build == skipped ? 2 : 1) {
+                    addDoublingAt(9, seed % 2 == 0 ? build - 1 : 0, build);
+                    String line = lines.removeLast()
+                            .replace("A.a", job < 2 ? "A.a" : "B.b")
+                            .replace("JDK 25", job % 2 == 0 ? "JDK 21" : "JDK 25")
+                            .replaceAll("\"c(\\d)\"", "\"c0$1\"")
+                            .replaceAll("\"c(\\d\\d)\"", jars ? "\"a.jar@000000$1\"" : "$0");
+                    boolean retried = job == late && build > 1;
+                    if (!retried || (!jars && random.nextBoolean())) {
+                        dated.put(1000 * build + job % 2 * lag + job, line);
+                    }
+                    if (retried) {
+                        dated.put(1000 * (build + random.nextInt(1, 9)) + lag + 4 + build, line);
+                    }
+                }
+            }
+            lines.clear();
+            dated.forEach((second, line) -> lines.add(
+                    line.replace("{\"benchmark", "{\"at\":\"" + Instant.ofEpochSecond(second) + "\",\"benchmark")));
+            if (random.nextBoolean()) {
+                lines.sort(Comparator.comparing(line -> line.contains("B.b") + " " + line.contains("JDK 21")));
+            }
+            assertThat(curves())
+                    .as("seed %d", seed)
+                    .hasSize(8)
+                    .allMatch(curve -> blamed(curve).toList().equals(List.of(jars ? "a.jar@00000009" : "c09")));
+        }
+    }
+
+    /** Either benchmark may have missed the jar's first run. */
+    @ParameterizedTest
+    @ValueSource(strings = {"A.a", "B.b", "none"})
+    void aJarThatReturnsIsARevertForEveryBenchmark(String skipped) throws IOException {
+        int[] jars = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 5, 11, 12, 13, 14, 15};
+        for (int i = 0; i < jars.length; i++) {
+            for (String name : List.of("A.a", "B.b")) {
+                add("v1", "a.jar@%08d".formatted(jars[i]), i >= 5 && i < 10 ? -0.5 : 0, 0.01, 6, USUAL);
+                String line = lines.removeLast().replace("A.a", name);
+                lines.addAll(i == 4 && name.equals(skipped) ? List.of() : List.of(line));
+            }
+        }
+        assertThat(curves()).hasSize(2).allMatch(curve -> blamed(curve).anyMatch("a.jar@00000005"::equals));
     }
 
     /** The file of a shard that began later comes first. The other shard's benchmark stops. */

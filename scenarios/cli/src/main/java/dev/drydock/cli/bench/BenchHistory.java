@@ -55,7 +55,8 @@ record BenchHistory(Path file, List<String> patterns, double margin, boolean jso
         if (json) {
             out.print(BenchHistoryJson.of(history));
             curves.benchmarks().stream()
-                    .filter(own -> own.hasTooFew() || own.hasShortTimes())
+                    .filter(own ->
+                            own.hasTooFew() || !BenchHistoryWords.doubts(own).isEmpty())
                     .forEach(own -> {
                         err.println("warning: " + curves.label(own) + " has too few results to show every step");
                         BenchHistoryWords.doubts(own).forEach(doubt -> err.println("    " + doubt));

@@ -68,6 +68,8 @@ final class BenchHistoryWords {
             // The steps of its counts need no more results, so it has no mark.
             sentences.add("time not checked: a step needs " + Steps.SHORTEST + " results on each side");
         }
+        own.unchecked()
+                .forEach(quantity -> sentences.add(Visible.of(quantity) + " not checked: no result has a value"));
         builds.forEach((quantity, reasons) -> reasons.forEach((reason, at) -> sentences.add(Visible.of(quantity
                 + " uncertain" + (at.contains("") ? "" : " at " + ListText.some(at, NAMED_BUILDS)) + ": "
                 + why(reason)))));

@@ -286,6 +286,17 @@ public class BenchHistoryTest {
                         "warning: no benchmark has a name that matches Typo");
     }
 
+    @ParameterizedTest
+    @CsvSource({"false", "true"})
+    void aQuantityThatNoResultHasIsNamed(boolean json) throws Exception {
+        String p99 = "\"parts\":{\"p99\":{\"verdict\":\"not checked\"}},\"unknown\":";
+        Files.writeString(file, Files.readString(file).replace("\"bytes\":", p99));
+
+        print(List.of("EventQueue"), json);
+
+        assertThat((json ? err : out).toString()).contains("bytes not checked", "time of p99 not checked");
+    }
+
     @Test
     void flatCurvesAreFlat() {
         assertThat(BenchHistoryCurve.of(new double[] {1, 1.01, 0.99, 1}, 10, "▁▂▃▄▅▆▇█"))
