@@ -75,20 +75,35 @@ final class Places {
 
     /** Returns the place of each result of a branch. */
     List<Integer> of(List<SavedResult> branch) {
-        List<Integer> own = visits.of(branch);
-        return own.stream().map(order(own)::get).toList();
+        return visits.of(branch).stream()
+                .map(MergedOrder.ranks(order(branch))::get)
+                .toList();
     }
 
-    /** A branch that follows the dates is right as it is, whatever the others have. */
-    private Map<Integer, Integer> order(List<Integer> own) {
-        List<Integer> first = own.stream().distinct().toList();
-        return agreed || first.equals(first.stream().sorted().toList()) ? MergedOrder.ranks(own) : places;
+    /** After a contradiction, a visit moves before those that follow it both in the whole file's order and by their first dates. */
+    private List<Integer> order(List<SavedResult> branch) {
+        List<Visited> own = visited(branch);
+        if (!agreed) {
+            own.sort(Comparator.comparingInt(each -> each.result.moment()));
+        }
+        List<Integer> order = new ArrayList<>();
+        for (int visit : own.stream().map(Visited::visit).distinct().toList()) {
+            int at = order.size();
+            while (!agreed
+                    && at > 0
+                    && visit < order.get(at - 1)
+                    && places.get(visit) < places.get(order.get(at - 1))) {
+                at--;
+            }
+            order.add(at, visit);
+        }
+        return order;
     }
 
     /** Returns true if a branch has its builds in the order of their first lines in the file, or of their dates unless all lines deny that. */
     boolean isCertain(List<SavedResult> branch) {
         List<Integer> own = visits.of(branch).stream().distinct().toList();
-        List<Integer> chosen = sorted(own, order(own));
+        List<Integer> chosen = order(branch);
         List<Integer> byLine = sorted(own, firstLines);
         return chosen.equals(byLine) || (chosen.equals(own.stream().sorted().toList()) && !own.equals(byLine));
     }
