@@ -16,6 +16,8 @@ import java.util.stream.Collectors;
  */
 final class Places {
 
+    private static final Comparator<Visited> BY_MOMENT = Comparator.comparingInt(each -> each.result.moment());
+
     private final Visits visits;
     private final Map<Integer, Integer> firstLines = new HashMap<>();
     private final Map<Integer, String> builds = new HashMap<>();
@@ -27,6 +29,14 @@ final class Places {
 
     /** The place of each visit in the whole file. */
     private final Map<Integer, Integer> places;
+
+    /**
+     * The order of one branch.
+     *
+     * @param places of each result
+     * @param certain true if its builds have the order of their first lines in the file, or of their dates unless all lines deny that
+     */
+    record Placed(List<Integer> places, boolean certain) {}
 
     private record Visited(SavedResult result, int visit) {}
 
@@ -41,8 +51,7 @@ final class Places {
         });
         MergedOrder byLine = merged(all, Comparator.comparingInt(each -> each.result.line()));
         agreed = byLine.agreed();
-        places = MergedOrder.ranks(
-                (agreed ? byLine : merged(all, Comparator.comparingInt(each -> each.result.moment()))).all());
+        places = MergedOrder.ranks((agreed ? byLine : merged(all, BY_MOMENT)).all());
     }
 
     private List<Visited> visited(List<SavedResult> branch) {
@@ -73,39 +82,29 @@ final class Places {
         return MergedOrder.of(orders);
     }
 
-    /** Returns the place of each result of a branch. */
-    List<Integer> of(List<SavedResult> branch) {
-        return visits.of(branch).stream()
-                .map(MergedOrder.ranks(order(branch))::get)
-                .toList();
+    Placed of(List<SavedResult> branch) {
+        List<Visited> visited = visited(branch);
+        List<Integer> each = visited.stream().map(Visited::visit).toList();
+        List<Integer> own = each.stream().distinct().toList();
+        List<Integer> chosen = agreed ? own : reordered(visited);
+        List<Integer> byLine = sorted(own, firstLines);
+        return new Placed(
+                each.stream().map(MergedOrder.ranks(chosen)::get).toList(),
+                chosen.equals(byLine) || (chosen.equals(own.stream().sorted().toList()) && !own.equals(byLine)));
     }
 
     /** After a contradiction, a visit moves before those that follow it both in the whole file's order and by their first dates. */
-    private List<Integer> order(List<SavedResult> branch) {
-        List<Visited> own = visited(branch);
-        if (!agreed) {
-            own.sort(Comparator.comparingInt(each -> each.result.moment()));
-        }
+    private List<Integer> reordered(List<Visited> branch) {
         List<Integer> order = new ArrayList<>();
-        for (int visit : own.stream().map(Visited::visit).distinct().toList()) {
+        for (int visit :
+                branch.stream().sorted(BY_MOMENT).map(Visited::visit).distinct().toList()) {
             int at = order.size();
-            while (!agreed
-                    && at > 0
-                    && visit < order.get(at - 1)
-                    && places.get(visit) < places.get(order.get(at - 1))) {
+            while (at > 0 && visit < order.get(at - 1) && places.get(visit) < places.get(order.get(at - 1))) {
                 at--;
             }
             order.add(at, visit);
         }
         return order;
-    }
-
-    /** Returns true if a branch has its builds in the order of their first lines in the file, or of their dates unless all lines deny that. */
-    boolean isCertain(List<SavedResult> branch) {
-        List<Integer> own = visits.of(branch).stream().distinct().toList();
-        List<Integer> chosen = order(branch);
-        List<Integer> byLine = sorted(own, firstLines);
-        return chosen.equals(byLine) || (chosen.equals(own.stream().sorted().toList()) && !own.equals(byLine));
     }
 
     /** Returns all measured builds in order, each at its first place. */

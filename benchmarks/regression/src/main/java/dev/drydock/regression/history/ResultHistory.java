@@ -56,11 +56,7 @@ public record ResultHistory(
         LaterBuilds later = new LaterBuilds(places.builds(), branches.values());
         Map<Boolean, List<BenchmarkHistory>> empty =
                 branches.keySet().stream().filter(wanted).sorted(ORDER).toList().parallelStream()
-                        .map(branch -> {
-                            List<SavedResult> own = branches.get(branch);
-                            return new ResultSeries(branch, own, places.of(own))
-                                    .history(margin, doubts(own, places, later));
-                        })
+                        .map(branch -> history(branch, branches.get(branch), places, later, margin))
                         .collect(Collectors.partitioningBy(each -> each.curves().isEmpty()));
         return new ResultHistory(
                 empty.get(false),
@@ -72,13 +68,14 @@ public record ResultHistory(
                 contents.warnings().stream().findFirst());
     }
 
-    /** Returns what the rest of the file leaves open about the results of a branch. */
-    private static List<Doubt> doubts(List<SavedResult> own, Places places, LaterBuilds later) {
+    private static BenchmarkHistory history(
+            Benchmark branch, List<SavedResult> own, Places places, LaterBuilds later, double margin) {
+        Places.Placed placed = places.of(own);
         List<Doubt> doubts = new ArrayList<>();
         later.after(own).ifPresent(build -> doubts.add(new Doubt(Reason.MISSING, build)));
-        if (!places.isCertain(own)) {
+        if (!placed.certain()) {
             doubts.add(new Doubt(Reason.UNORDERED, ""));
         }
-        return doubts;
+        return new ResultSeries(branch, own, placed.places()).history(margin, doubts);
     }
 }
