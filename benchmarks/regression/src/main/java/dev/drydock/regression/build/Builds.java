@@ -332,18 +332,9 @@ public final class Builds {
                         .produces(options.folder().resolve(jar));
     }
 
-    /** Finishes the build of --jar. Unless it contains Drydock, it is a version of the first plug-in. */
+    /** Finishes the build of --jar. */
     private Build ofJar(Built built) throws IOException {
-        Path jar = options.jar().orElseThrow();
-        if (!options.plugins().isEmpty() && !ClassPath.contains(built.kept().classPath(), ClassPath.DRYDOCK)) {
-            Path first = options.plugins().getFirst();
-            if (!FileTree.isSame(
-                    options.folder().resolve(first), options.folder().resolve(jar))) {
-                options.notes()
-                        .accept("warning: " + jar + " is measured in place of " + first
-                                + "; remove --jar to measure that.");
-            }
-        }
+        new ScenarioBuilds(options, machine, kept).warnIfPluginIsReplaced(built);
         return finished(built);
     }
 

@@ -1,6 +1,7 @@
 package dev.drydock.regression.build;
 
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.files.FileTree;
 import dev.drydock.regression.Build;
 import dev.drydock.regression.BuildNames;
 import dev.drydock.regression.build.BuildCache.Kept;
@@ -48,6 +49,20 @@ record ScenarioBuilds(BuildOptions options, BuildHost machine, BuildCache kept) 
                             + " name the newer version of it with --plugin.");
         }
         return new Build(built.name(), join(kept.copy(machine.application()).classPath(), classPath, plugins(1)));
+    }
+
+    /** Takes the build of --jar, which {@link #complete} puts in place of the first plug-in. */
+    void warnIfPluginIsReplaced(Built built) throws IOException {
+        if (options.plugins().isEmpty() || ClassPath.contains(built.kept().classPath(), ClassPath.DRYDOCK)) {
+            return;
+        }
+        Path jar = options.jar().orElseThrow();
+        Path first = options.plugins().getFirst();
+        if (!FileTree.isSame(options.folder().resolve(first), options.folder().resolve(jar))) {
+            options.notes()
+                    .accept("warning: " + jar + " is measured in place of " + first
+                            + "; remove --jar to measure that.");
+        }
     }
 
     /** Name of the commit from which the installed Drydock was built. */
