@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 final class Uncontrolled {
     private static final String CONCURRENT = "java/util/concurrent/";
 
-    /** @param calls matches {@code owner.name(descriptor)} from its beginning */
+    /** @param calls matches {@code owner.name(descriptor)} from its beginning. A library's own methods come under the name of its base class */
     private record Kind(String effect, Pattern calls) {
         Kind(String effect, String... calls) {
             this(effect, Pattern.compile(String.join("|", calls)));
@@ -18,18 +18,18 @@ final class Uncontrolled {
     private static final List<Kind> KINDS = List.of(
             new Kind(
                     "starts a thread",
-                    "java/lang/Thread(\\$Builder[\\w$]*)?\\.start",
+                    "java/lang/Thread(\\$Builder[\\w$]*)?\\.start(VirtualThread)?\\(",
                     "java/util/Timer\\.<init>",
                     CONCURRENT + "Executors\\.new",
                     CONCURRENT + "((Scheduled)?ThreadPoolExecutor|ForkJoinPool)\\.(<init>|commonPool)",
-                    CONCURRENT + "(ForkJoinTask|Recursive\\w+)\\.(fork|invokeAll)",
+                    CONCURRENT + "(ForkJoinTask|Recursive\\w+)\\.(fork|invokeAll)\\(",
                     CONCURRENT + "Completable\\w+\\.(delayedExecutor|orTimeout|completeOnTimeout)",
                     CONCURRENT + "Complet(ableFuture|ionStage)\\.\\w+Async\\((?!.*/Executor;)",
                     "java/util/[\\w/]+\\.parallel(Stream)?\\("),
             new Kind(
                     "waits in real time",
-                    "java/lang/Thread\\.sleep",
-                    "java/lang/Object\\.wait",
+                    "java/lang/Thread\\.sleep\\(",
+                    "java/lang/Object\\.wait\\(",
                     CONCURRENT + "TimeUnit\\.(sleep|timedWait|timedJoin)",
                     CONCURRENT + "locks/(LockSupport\\.park|Condition\\.await)"),
             new Kind(
