@@ -30,7 +30,6 @@ import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.trial.Trials;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -238,7 +237,17 @@ final class PretendedLiveRun implements ServiceWitness {
     }
 
     private static int below(long[] sorted, long value) {
-        return (int) Arrays.stream(sorted).takeWhile(each -> each < value).count();
+        int low = 0;
+        int high = sorted.length;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (sorted[middle] < value) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
     }
 
     private boolean isTimed(long now) {

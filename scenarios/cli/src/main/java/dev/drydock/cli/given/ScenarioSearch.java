@@ -150,8 +150,9 @@ public final class ScenarioSearch {
 
     /** Returns the stems with which a word of the text begins. */
     private static List<String> found(List<String> stems, String text) {
+        List<String> words = words(text).toList();
         return stems.stream()
-                .filter(stem -> words(text).anyMatch(word -> word.startsWith(stem)))
+                .filter(stem -> words.stream().anyMatch(word -> word.startsWith(stem)))
                 .toList();
     }
 

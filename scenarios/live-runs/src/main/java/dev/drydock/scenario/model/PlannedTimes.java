@@ -27,7 +27,6 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 
 /** Finds what the scenario of a live run already says about the measured times, so that it is not fitted as a cost. */
 public final class PlannedTimes {
@@ -140,10 +139,9 @@ public final class PlannedTimes {
     /** Returns the quantiles at the centres of equal shares, slightly stretched to keep the mean. */
     static Delays delays(Distribution distribution) {
         RandomStream random = new RandomStream(1);
-        long[] drawn = LongStream.generate(() -> distribution.sample(random))
-                .limit(DRAWS)
-                .sorted()
-                .toArray();
+        long[] drawn = new long[DRAWS];
+        Arrays.setAll(drawn, _ -> distribution.sample(random));
+        Arrays.sort(drawn);
         long[] centres = IntStream.range(0, QUANTILES)
                 .mapToLong(i -> drawn[(int) ((i + 0.5) * DRAWS / QUANTILES)])
                 .toArray();

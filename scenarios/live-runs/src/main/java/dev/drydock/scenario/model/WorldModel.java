@@ -27,6 +27,9 @@ public final class WorldModel {
     private final Map<Kind, String> parts = new EnumMap<>(Kind.class);
     private final Map<String, Long> requests = new HashMap<>();
 
+    /** Variants share most of their distributions, and each takes millions of draws. */
+    private final Map<Distribution, Delays> drawn = new HashMap<>();
+
     private WorldModel() {}
 
     /**
@@ -51,7 +54,7 @@ public final class WorldModel {
                             .ifPresent(world::addNodes);
                     world.add(
                             Kind.ONE_WAY,
-                            beyond(
+                            world.beyond(
                                     scenario.network().jitter(),
                                     planned.scenario().network().jitter()));
                     scenario.services().forEach(service -> world.addBalancer(service, planned.scenario(), work));
@@ -96,7 +99,7 @@ public final class WorldModel {
     }
 
     /** Returns by how much each quantile of a modelled delay exceeds the planned one. */
-    private static long[] beyond(Optional<Distribution> modelled, Optional<Distribution> planned) {
+    private long[] beyond(Optional<Distribution> modelled, Optional<Distribution> planned) {
         long[] own = quantiles(planned);
         long[] beyond = quantiles(modelled);
         Arrays.setAll(beyond, i -> Math.max(0, beyond[i] - own[i * own.length / beyond.length]));
@@ -112,7 +115,9 @@ public final class WorldModel {
                 kind, "", count, Arrays.stream(nanos).sorted().boxed().toList()));
     }
 
-    private static long[] quantiles(Optional<Distribution> time) {
-        return time.map(PlannedTimes::delays).orElse(Delays.NONE).quantiles();
+    private long[] quantiles(Optional<Distribution> time) {
+        return time.map(each -> drawn.computeIfAbsent(each, PlannedTimes::delays))
+                .orElse(Delays.NONE)
+                .quantiles();
     }
 }
