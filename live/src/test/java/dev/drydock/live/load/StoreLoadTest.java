@@ -426,7 +426,8 @@ class StoreLoadTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void nothingBeginsAfterALoadWasEnded(boolean closed) {
-        StoreScript script = closed ? Runs.closed(3) : Runs.open(10_000, MILLI);
+        // No more than may be outstanding, because results date the arrivals that were held back when they are read.
+        StoreScript script = closed ? Runs.closed(3) : Runs.open(1_000, MILLI);
         try (HttpDouble node = new HttpDouble(new StoreDouble());
                 StoreLoad load = new StoreLoad(Runs.part(script, HangGuard.NANOS, PATIENT, node.address()))) {
             long start = System.nanoTime();

@@ -144,11 +144,11 @@ class VerdictTwinsTest {
                   api:
                     traffic: { arrivals: { constant: 2/s } }
                     work: 1ms
-                    servers: { faults: [{ at: 3.7s, pause: s1 }] }
+                    servers: { faults: [{ at: 2.2s, pause: s1 }] }
                     balancer: { policy: random }
                     caller: %s
                     calls: [{ service: db }]
-                  db: { work: 3s, servers: { cores: 8 }, balancer: { policy: random } }
+                  db: { work: 4.5s, servers: { cores: 8 }, balancer: { policy: random } }
                 expect: [db.lost < 1%%]
                 """.formatted(caller), Verdict.Status.HELD);
     }
