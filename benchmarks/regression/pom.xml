@@ -40,4 +40,14 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- Its slow tests search thousands of generated histories, for which Java's second compiler pays for itself. -->
+      <id>all</id>
+      <properties>
+        <surefire.jvm.args>"${optimizing.jvm.args}" -Xmx1g</surefire.jvm.args>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -13,6 +13,7 @@
     key: drydock-$DRYDOCK_REF
     paths: [.cache/]
   before_script:
+    - mkdir -p .cache && echo '*' >.cache/.gitignore
     - git init -q .cache/clone
     - git -C .cache/clone fetch -q --depth 1 "$DRYDOCK_URL" "$DRYDOCK_REF"
     - git -C .cache/clone checkout -q FETCH_HEAD

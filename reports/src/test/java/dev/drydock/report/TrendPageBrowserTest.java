@@ -98,7 +98,8 @@ class TrendPageBrowserTest {
                 new Trends.Curve("Allocated bytes", false, List.of(new Trends.Point("c0", "", 216)), List.of(), 216);
         List<Trends.Benchmark> all = new ArrayList<>();
         for (int i = 0; i < benchmarks; i++) {
-            all.add(new Trends.Benchmark(benchmarks == 1 ? name : name + " " + i, List.of(time, bytes), List.of()));
+            all.add(new Trends.Benchmark(
+                    benchmarks == 1 ? name : name + " " + i, List.of(time, bytes), false, List.of()));
         }
         return new Trends("results.jsonl", points * benchmarks, all, "1");
     }

@@ -19,6 +19,21 @@ public record Benchmark(String name, String mode, SortedMap<String, String> para
         params = Collections.unmodifiableSortedMap(new TreeMap<>(params));
     }
 
+    /** Returns what it has in common with other spellings: a path may be typed with or without {@code ./}. */
+    public Benchmark plain() {
+        if (!isScenario()) {
+            return this;
+        }
+        SortedMap<String, String> keys = new TreeMap<>(params);
+        keys.computeIfPresent("model", (_, path) -> plain(path));
+        return new Benchmark(plain(name), mode, keys);
+    }
+
+    /** Returns a path without {@code ./} in front. */
+    public static String plain(String path) {
+        return path.startsWith("./") ? path.substring(2) : path;
+    }
+
     public boolean isScenario() {
         return mode.equals(SCENARIO);
     }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -17,8 +18,9 @@ import java.util.zip.ZipFile;
  *
  * @param name used in results: a short commit, or the name of a jar
  * @param classPath its jars and folders of classes, in order
+ * @param plugins those of them that are plug-ins of Drydock
  */
-public record Build(String name, List<Path> classPath) {
+public record Build(String name, List<Path> classPath, List<Path> plugins) {
     /** The file in a jar or folder in which JMH lists the benchmarks. */
     public static final String BENCHMARK_LIST = "META-INF/BenchmarkList";
 
@@ -30,6 +32,12 @@ public record Build(String name, List<Path> classPath) {
 
     public Build {
         classPath = List.copyOf(classPath);
+        plugins = List.copyOf(plugins);
+    }
+
+    /** Creates a build without plug-ins. */
+    public Build(String name, List<Path> classPath) {
+        this(name, classPath, List.of());
     }
 
     /** Returns what all names of a build have in common. The length of a short hash depends on the size of the clone. */
@@ -40,6 +48,23 @@ public record Build(String name, List<Path> classPath) {
     /** Returns true if two names are equal, or abbreviate the same commit. */
     public static boolean isSameName(String one, String other) {
         return stem(one).equals(stem(other)) && (one.startsWith(other) || other.startsWith(one));
+    }
+
+    /** Returns true if the plug-ins that only one of two builds has share no class, as if one were the wrong jar. */
+    public boolean hasOtherPluginThan(Build other) {
+        Set<String> own = classesWithout(other);
+        Set<String> others = other.classesWithout(this);
+        return !(own.isEmpty() && others.isEmpty()) && Collections.disjoint(own, others);
+    }
+
+    private Set<String> classesWithout(Build other) {
+        List<Path> own =
+                plugins.stream().filter(jar -> !other.plugins.contains(jar)).toList();
+        return new BuildFiles(new Build(name, own))
+                .byName().values().stream()
+                        .filter(BuildFiles.Entry::isClass)
+                        .map(BuildFiles.Entry::name)
+                        .collect(Collectors.toSet());
     }
 
     /** Returns the names of its JMH benchmarks, with class and package. */

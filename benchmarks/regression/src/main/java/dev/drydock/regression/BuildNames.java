@@ -28,6 +28,15 @@ public record BuildNames(String start, String checksum, boolean changed) {
         return checksum.isEmpty() || changed;
     }
 
+    /** Returns true if two names are equal, or have the same checksum. */
+    public static boolean haveSameCode(String one, String other) {
+        if (one.equals(other) || one.indexOf('@') < 0) {
+            return one.equals(other);
+        }
+        String checksum = of(one).checksum();
+        return !checksum.isEmpty() && checksum.equals(of(other).checksum());
+    }
+
     /** Parses a name. */
     public static BuildNames of(String name) {
         Matcher matcher = NAME.matcher(name);

@@ -1,5 +1,6 @@
 package dev.drydock.turns;
 
+import java.io.File;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -16,11 +17,19 @@ public final class ScenarioLoop {
     /** Exit status of a run with a failed expectation. Higher ones mean that there was no run. */
     private static final int EXPECTATION_FAILED = 1;
 
-    private static final String RESTART = "--restart";
+    /**
+     * The options, for versions that have them, that make a run simulate its trial and nothing else. It would read the trial of the
+     * turn before, and search for a fix or a counterexample if it fails.
+     */
+    private static final String[] ONLY_THE_TRIAL = {"--restart", "--no-cure", "--story-time=0s"};
 
     private final Object commandLine;
     private final Method execute;
     private final String[] command;
+
+    /** A run whose guest or balancer throws has the status of a failed expectation, but writes no record. */
+    private final File record;
+
     private final ScenarioClock clock = new ScenarioClock();
 
     private ScenarioLoop(String... command) throws ReflectiveOperationException {
@@ -29,18 +38,21 @@ public final class ScenarioLoop {
                 .invoke(null);
         this.execute = commandLine.getClass().getMethod("execute", String[].class);
         List<String> words = new ArrayList<>(Arrays.asList(command));
-        if (storesTrials(commandLine, command[0])) {
-            words.add(RESTART);
+        for (String option : ONLY_THE_TRIAL) {
+            if (hasOption(commandLine, command[0], option.replaceFirst("=.*", ""))) {
+                words.add(option);
+            }
         }
+        this.record = new File(words.get(words.lastIndexOf("--out") + 1), "run.json");
         this.command = words.toArray(new String[0]);
     }
 
-    /** Returns true for a version whose command would read the trial of the turn before instead of simulating it. */
-    private static boolean storesTrials(Object commandLine, String name) throws ReflectiveOperationException {
+    private static boolean hasOption(Object commandLine, String name, String option)
+            throws ReflectiveOperationException {
         Class<?> type = commandLine.getClass();
         Object command = ((Map<?, ?>) type.getMethod("getSubcommands").invoke(commandLine)).get(name);
         Object spec = type.getMethod("getCommandSpec").invoke(command);
-        return spec.getClass().getMethod("findOption", String.class).invoke(spec, RESTART) != null;
+        return spec.getClass().getMethod("findOption", String.class).invoke(spec, option) != null;
     }
 
     /**
@@ -85,13 +97,16 @@ public final class ScenarioLoop {
     }
 
     private void run() throws ReflectiveOperationException {
+        // Tells an earlier run's record from a new one. There is none before the first run.
+        boolean aged = record.setLastModified(0);
         int status;
         try {
             status = (Integer) execute.invoke(commandLine, (Object) command);
         } catch (InvocationTargetException e) {
             throw new IllegalStateException("the run failed", e.getCause());
         }
-        if (status > EXPECTATION_FAILED) {
+        boolean recorded = aged ? record.lastModified() > 0 : record.exists();
+        if (status > EXPECTATION_FAILED || (status == EXPECTATION_FAILED && !recorded)) {
             // The run has already reported the reason.
             System.exit(status);
         }

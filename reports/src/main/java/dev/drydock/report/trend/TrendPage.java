@@ -110,7 +110,7 @@ public final class TrendPage {
         return benchmark.doubts().isEmpty()
                 ? text("")
                 : div(
-                                p("Too few results to show every step"),
+                                p(benchmark.tooFew() ? "Too few results to show every step" : "Partly not checked"),
                                 ul(each(benchmark.doubts(), (String doubt) -> li(doubt))))
                         .withClass("doubts");
     }
@@ -123,7 +123,7 @@ public final class TrendPage {
     private static DomContent curve(Benchmark benchmark, Curve curve, AtomicInteger charts) {
         if (!isDrawn(curve)) {
             String count = Quantities.count(curve.latest());
-            return p(curve.title() + ": " + count + (benchmark.doubts().isEmpty() ? ", no step" : ""))
+            return p(curve.title() + ": " + count + (benchmark.tooFew() ? "" : ", no step"))
                     .withClass("trend-title");
         }
         return div(

@@ -28,9 +28,10 @@ public record Trends(String name, int results, List<Benchmark> benchmarks, Strin
     /**
      * One benchmark with a curve for each quantity.
      *
-     * @param doubts sentences that say why its steps may be wrong or incomplete
+     * @param tooFew whether its steps may be wrong or incomplete
+     * @param doubts sentences that say why, or what was not checked
      */
-    public record Benchmark(String name, List<Curve> curves, List<String> doubts) {
+    public record Benchmark(String name, List<Curve> curves, boolean tooFew, List<String> doubts) {
         public Benchmark {
             curves = List.copyOf(curves);
             doubts = List.copyOf(doubts);

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 
 /**
  * Writes all packages into the folder {@code dist} of a checkout. The same commit, built with the same JDK, gives the
- * same bytes, unless a checkout's path has blanks or letters outside ASCII: then the JVM writes other archives of loaded
- * classes, which are in the packages with their own Java.
+ * same bytes, except for the lab page, whose WebAssembly differs each time that TeaVM compiles it. If a checkout's path has
+ * blanks or letters outside ASCII, the JVM also writes other archives of loaded classes, which are in the packages with their own Java.
  */
 public final class Packages {
     private final Path checkout;

@@ -59,9 +59,8 @@ final class BenchmarkJars {
             throw new InputException("The benchmarks of " + shown + " are in " + names(folder, all)
                     + ", but without JMH and their other dependencies. The jar must contain everything." + HOW);
         }
-        List<Path> fresh = withJmh.stream()
-                .filter(jar -> !state(jar).equals(before.get(jar)))
-                .toList();
+        List<Path> fresh =
+                withJmh.stream().filter(jar -> isWritten(jar, before)).toList();
         List<Path> candidates = fresh.isEmpty() ? withJmh : fresh;
         List<Path> beside = candidates.stream()
                 .filter(jar -> named.map(Path::getParent).equals(Optional.of(jar.getParent())))
@@ -77,6 +76,10 @@ final class BenchmarkJars {
                     List.of());
         }
         return candidates.get(0);
+    }
+
+    static boolean isWritten(Path jar, Map<Path, String> before) {
+        return !state(jar).equals(before.get(jar));
     }
 
     /** Finds a newer jar with benchmarks and JMH in the folder of a jar, as after a change of the project's version. */

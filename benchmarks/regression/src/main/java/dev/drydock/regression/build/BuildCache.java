@@ -2,6 +2,7 @@ package dev.drydock.regression.build;
 
 import dev.drydock.record.files.FileTree;
 import dev.drydock.regression.build.Locks.Held;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -196,7 +197,9 @@ final class BuildCache {
         try {
             List<Path> copies = new ArrayList<>();
             for (Path jar : classPath) {
-                copies.add(draft.resolve("%03d-%s".formatted(copies.size(), jar.getFileName())));
+                // A class path cannot have the separator of its entries in a name.
+                String file = jar.getFileName().toString().replace(File.pathSeparatorChar, '_');
+                copies.add(draft.resolve("%03d-%s".formatted(copies.size(), file)));
                 copier.copy(jar, copies.getLast());
             }
             String checksum = checksum(copies);
@@ -324,5 +327,10 @@ final class BuildCache {
         } catch (IOException e) {
             // Removed by a later run.
         }
+    }
+
+    /** Returns the name of a copied jar without its number. */
+    static String originalName(Path copy) {
+        return copy.getFileName().toString().replaceFirst("\\d+-", "");
     }
 }

@@ -1,10 +1,14 @@
 package dev.drydock.regression.build;
 
 import dev.drydock.protocol.EnvironmentException;
+import dev.drydock.regression.Build;
+import dev.drydock.regression.BuildFiles;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -52,8 +56,27 @@ public record BuildOptions(
         }
     }
 
+    /** Warns about files that the copy of a build does not use. */
+    void warnOfUnused(String name, List<Path> jars) {
+        warnOfFolders(name, jars);
+        BuildFiles files = new BuildFiles(new Build(name, jars));
+        files.unusedVersions().stream()
+                .findFirst()
+                .ifPresent(unused -> notes.accept("warning: " + name + " never loads classes such as " + unused.name()
+                        + ". To measure them, add Multi-Release: true to its manifest."));
+        Set<List<Path>> named = new HashSet<>();
+        for (BuildFiles.Entry hidden : files.hidden()) {
+            Path used = files.byName().get(hidden.name()).place();
+            if (named.add(List.of(used, hidden.place()))) {
+                notes.accept("warning: " + name + " uses " + hidden.name() + " of " + BuildCache.originalName(used)
+                        + ", not that of " + BuildCache.originalName(hidden.place())
+                        + ". If one jar is outdated, remove it.");
+            }
+        }
+    }
+
     /** Warns about folders that the copy of a build lacks. Java still finds the absolute ones, in their current state. */
-    void warnOfFolders(String name, List<Path> jars) {
+    private void warnOfFolders(String name, List<Path> jars) {
         jars.stream()
                 .flatMap(ClassPath::folders)
                 .distinct()

@@ -1,8 +1,11 @@
 package dev.drydock.regression.build;
 
+import dev.drydock.protocol.InputException;
 import dev.drydock.record.files.FileTree;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Project built by a build command.
@@ -68,6 +71,20 @@ record BuildProject(Path folder, Optional<Checkout> checkout) {
         return (output.endsWith("target") || output.endsWith("build/libs"))
                 && module.startsWith(folder)
                 && Recipe.project(module, checkout.get().top()).equals(Optional.of(folder));
+    }
+
+    /** Throws if a folder of this Maven project has its own POM, but is not one of its modules. */
+    void requireModule(Path inner) {
+        Optional<Path> unlisted = Stream.iterate(
+                        FileTree.real(inner), each -> each != null && each.startsWith(folder), Path::getParent)
+                .filter(each -> Files.exists(each.resolve("pom.xml")))
+                .findFirst()
+                .filter(each -> Files.exists(folder.resolve("pom.xml")) && !new Poms(folder).builds(each))
+                .map(folder::relativize);
+        if (unlisted.isPresent()) {
+            throw new InputException(unlisted.get() + " must be a module of " + folder.resolve("pom.xml")
+                    + ", which Drydock builds. List it under <modules> in both commits, or build it with --build.");
+        }
     }
 
     /** Maps a path in this checkout to a checkout of another commit; empty if it is outside of this checkout. */

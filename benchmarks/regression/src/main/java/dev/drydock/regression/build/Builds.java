@@ -166,7 +166,14 @@ public final class Builds {
                             + " has only results of this build, so it is compared with itself."
                             + " Name an older build with --against.");
         }
-        return saved(SavedBaseline.among(named.saved(), own, wanted));
+        SavedBaseline chosen = SavedBaseline.among(named.saved(), own, wanted);
+        String last = SavedBaseline.among(named.saved(), own, _ -> true).name();
+        if (!Build.isSameName(chosen.name(), last)) {
+            options.notes()
+                    .accept("The baseline is " + chosen.name() + ", because " + last
+                            + " was saved with other benchmarks only.");
+        }
+        return saved(chosen);
     }
 
     private OldFile read(Path file, String words) throws IOException {
@@ -234,6 +241,7 @@ public final class Builds {
         try {
             return finished(new ProjectBuilds(options, machine, project).commit(commit.get()));
         } catch (NoBenchmarksException e) {
+            project.requireModule(options.folder());
             // If the new build has none either, this throws: the user must mend that first.
             current();
             throw new InputException("The new build has JMH benchmarks, but the build of " + words + " did not create"
@@ -340,7 +348,7 @@ public final class Builds {
 
     /** Checks that a build contains what is to be measured. */
     private Build finished(Built built) throws IOException {
-        options.warnOfFolders(built.name(), built.kept().classPath());
+        options.warnOfUnused(built.name(), built.kept().classPath());
         if (options.scenarios()) {
             return new ScenarioBuilds(options, machine, kept).complete(built);
         }

@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.Comparator;
@@ -26,6 +27,9 @@ record Checkout(Path top, Git git) {
     /** Files that are surely part of a build. It may read others too, but a new one of those does not rename it. */
     private static final Pattern SOURCE = Pattern.compile(
             "(^|.*/)src/.*|.*\\.(java|kt|kts|scala|groovy|gradle|xml|properties|toml)|.*/", Pattern.DOTALL);
+
+    /** Hidden folders at the top have caches and the settings of tools, except that of Maven. */
+    private static final Pattern HIDDEN = Pattern.compile("\\.(?!mvn/)[^/]*/.*", Pattern.DOTALL);
 
     /** How a counts file and a page of Drydock's begin. */
     private static final Pattern COUNTS_OR_PAGE = Pattern.compile(
@@ -79,12 +83,25 @@ record Checkout(Path top, Git git) {
         return git.need("rev-parse", "--short", commit).line();
     }
 
-    /** Returns true if sources differ from the last commit. */
-    boolean hasChanges() {
-        Git.Answer tracked = git.need(
-                "status", "--porcelain", "-z", "--no-renames", "--untracked-files=no", "--ignore-submodules=untracked");
-        return !entries(tracked).map(entry -> entry.substring("XY ".length())).allMatch(this::isSavedResults)
-                || untracked(top).anyMatch(Checkout::isSource);
+    /**
+     * How sources differ from the last commit. Results do not count.
+     *
+     * @param onlyNew the untracked sources, if no tracked file differs
+     */
+    record Changes(boolean any, List<String> onlyNew) {
+        static final Changes NONE = new Changes(false, List.of());
+    }
+
+    Changes changes() {
+        if (!Submodules.collect(top, TrackedChanges::in).allMatch(this::isResults)) {
+            return new Changes(true, List.of());
+        }
+        List<String> added = newSources().toList();
+        return new Changes(!added.isEmpty(), added);
+    }
+
+    private Stream<String> newSources() {
+        return untracked().filter(Checkout::isSource);
     }
 
     /** A history may be committed, but saving a result to it does not make another build. */
@@ -93,12 +110,12 @@ record Checkout(Path top, Git git) {
     }
 
     static boolean isSource(String name) {
-        return SOURCE.matcher(name).matches();
+        return SOURCE.matcher(name).matches() && !HIDDEN.matcher(name).matches();
     }
 
     /** Returns true if a build here may read a file that the last commit lacks. */
     boolean hasNewInputs() {
-        return !untracked(top).allMatch(this::isOutput);
+        return !untracked().allMatch(this::isOutput);
     }
 
     /**
@@ -108,7 +125,7 @@ record Checkout(Path top, Git git) {
     Stream<String> possibleInputs() {
         FileTime started =
                 FileTime.fromMillis(ManagementFactory.getRuntimeMXBean().getStartTime());
-        return untracked(top)
+        return untracked()
                 .filter(name -> !isSource(name) && !isOutput(name) && !name.endsWith(".jar"))
                 .filter(name -> top.resolve(name).toFile().length() > 0 && !isNewer(top.resolve(name), started));
     }
@@ -137,19 +154,12 @@ record Checkout(Path top, Git git) {
     }
 
     /** Lists the new files of a checkout and of its submodules. */
-    private static Stream<String> untracked(Path folder) {
-        Git git = new Git(folder);
-        return Stream.concat(
-                entries(git.ask("ls-files", "-z", "--others", "--exclude-standard")),
-                entries(git.ask("ls-files", "-z", "--stage"))
-                        // An empty submodule lists itself as "./".
-                        .filter(entry -> entry.startsWith("160000 ") && !entry.endsWith("/"))
-                        .map(entry -> entry.substring(entry.indexOf('\t') + 1))
-                        .flatMap(module -> untracked(folder.resolve(module)).map(name -> module + "/" + name)));
-    }
-
-    private static Stream<String> entries(Git.Answer list) {
-        return Stream.of(list.text().split("\0", -1)).filter(entry -> !entry.isEmpty());
+    private Stream<String> untracked() {
+        return Submodules.collect(
+                top,
+                folder -> new Git(folder)
+                        .ask("ls-files", "-z", "--others", "--exclude-standard")
+                        .entries());
     }
 
     /**
@@ -167,8 +177,11 @@ record Checkout(Path top, Git git) {
 
     private Stream<String> sources() {
         return Stream.concat(
-                entries(git.need("ls-files", "-z", "--recurse-submodules")),
-                untracked(top).filter(Checkout::isSource));
+                Submodules.collect(
+                                top,
+                                folder -> new Git(folder).need("ls-files", "-z").entries())
+                        .filter(name -> !Files.isDirectory(top.resolve(name), LinkOption.NOFOLLOW_LINKS)),
+                newSources());
     }
 
     private static Optional<String> newerThan(Path file, Function<Checkout, Stream<String>> files) throws IOException {

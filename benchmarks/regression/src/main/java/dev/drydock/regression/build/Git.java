@@ -7,7 +7,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Runs git in a folder, without a shell, so that arguments are passed unchanged. */
 final class Git {
@@ -23,9 +25,16 @@ final class Git {
             "GIT_NAMESPACE");
 
     private final Path folder;
+    private final Map<String, String> variables;
 
     Git(Path folder) {
+        this(folder, Map.of());
+    }
+
+    /** @param variables are added to git's environment */
+    Git(Path folder, Map<String, String> variables) {
         this.folder = folder;
+        this.variables = variables;
     }
 
     /**
@@ -44,6 +53,11 @@ final class Git {
             return text.lines().toList();
         }
 
+        /** Returns the entries of a list that was asked for with {@code -z}. */
+        Stream<String> entries() {
+            return Stream.of(text.split("\0", -1)).filter(entry -> !entry.isEmpty());
+        }
+
         String line() {
             return text.lines().findFirst().orElse("");
         }
@@ -59,6 +73,7 @@ final class Git {
         command.addAll(List.of(words));
         ProcessBuilder builder = new ProcessBuilder(command).redirectInput(new File("/dev/null"));
         forgetRepository(builder);
+        builder.environment().putAll(variables);
         builder.environment().put("GIT_TERMINAL_PROMPT", "0");
         builder.environment().put("GIT_OPTIONAL_LOCKS", "0");
         builder.environment().put("LC_ALL", "C.UTF-8");
@@ -93,6 +108,10 @@ final class Git {
                     "git " + String.join(" ", words) + " failed in " + folder + ": " + answer.errors());
         }
         return answer;
+    }
+
+    boolean isSparse() {
+        return ask("config", "--bool", "core.sparseCheckout").line().equals("true");
     }
 
     static boolean isInstalled() {

@@ -19,10 +19,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** Builds a project in its current state or at one of its commits. */
 final class ProjectBuilds {
     private static final int EXAMPLES = 5;
+
+    /** Those among sources are fixtures. */
+    private static final Pattern POM = Pattern.compile("(?!(.*/)?src/)(.*/)?pom\\.xml");
 
     private final BuildOptions options;
     private final BuildHost machine;
@@ -52,9 +58,11 @@ final class ProjectBuilds {
         boolean drydock = options.command().isEmpty() && Recipe.isDrydock(folder);
         Optional<Checkout> checkout = project.checkout();
         Optional<String> head = checkout.isPresent() ? checkout.get().commit("HEAD") : Optional.empty();
-        boolean changed = checkout.isPresent() && checkout.get().hasChanges();
+        Checkout.Changes changes = checkout.map(Checkout::changes).orElse(Checkout.Changes.NONE);
+        boolean changed = changes.any();
         if (head.isPresent() && !changed && !checkout.get().hasNewInputs() && !options.buildsPlugins()) {
-            Optional<Kept> known = kept.ofCommit(key(head.get()));
+            Optional<Kept> known =
+                    kept.ofCommit(key(head.get(), Extent.of(checkout.get().top())));
             if (known.isPresent()) {
                 return new Built(checkout.get().shortName(head.get()), known.get());
             }
@@ -75,6 +83,12 @@ final class ProjectBuilds {
                                 + ListText.first(untracked, EXAMPLES, ", ")
                                 + "). Add them to git if the build reads them, or else to .gitignore.");
             }
+            if (!changes.onlyNew().isEmpty()) {
+                options.notes()
+                        .accept("The build's name has +changes only because of untracked files ("
+                                + ListText.first(changes.onlyNew(), EXAMPLES, ", ")
+                                + "). If a build wrote them, add them to .gitignore.");
+            }
             return new Built(changed ? BuildNames.changed(name, copy.checksum()) : name, copy);
         } finally {
             lock.close();
@@ -85,7 +99,7 @@ final class ProjectBuilds {
         String name = shown(folder);
         String log = "current-" + BuildCache.checksum(folder.toString()).substring(0, 8);
         Instant start = Instant.now();
-        List<Path> jars = make(name, log, folder, named().map(this::absolute), kept.log(log + ".pid"));
+        List<Path> jars = make(name, log, folder, named().map(this::absolute), kept.log(log + ".pid"), options.notes());
         Path newest = ClassPath.newest(jars);
         if (Files.getLastModifiedTime(newest).toInstant().isBefore(start)) {
             // An incremental build rightly ignores many other files, unless it has written another jar.
@@ -116,7 +130,8 @@ final class ProjectBuilds {
     Built commit(String commit) throws IOException {
         Checkout checkout = project.checkout().orElseThrow();
         String name = checkout.shortName(commit);
-        String key = key(commit);
+        Extent extent = Extent.of(checkout.top());
+        String key = key(commit, extent);
         Optional<Kept> known = kept.ofCommit(key);
         if (known.isPresent()) {
             return new Built(name, known.get());
@@ -130,25 +145,55 @@ final class ProjectBuilds {
             }
             Worktrees worktrees = new Worktrees(machine.kept().resolve("worktrees"), locks);
             return new Built(
-                    name, worktrees.with(key, checkout, commit, (top, pid) -> inWorktree(name, key, top, pid)));
+                    name,
+                    worktrees.with(
+                            key, checkout, extent, commit, (top, pid) -> inWorktree(name, key, extent, top, pid)));
         } finally {
             lock.close();
         }
     }
 
-    private Kept inWorktree(String name, String key, Path top, Path pid) throws IOException {
+    private Kept inWorktree(String name, String key, Extent wanted, Path top, Path pid) throws IOException {
         Path folder = project.within(project.folder(), top).orElseThrow();
         if (!Files.isDirectory(folder)) {
             throw new InputException(
                     name + " has no folder " + top.relativize(folder) + ", so it cannot be built there.");
         }
         Optional<Path> jar = namedWithin(top);
-        return kept.storeCommit(key, make(name, key, folder, jar, pid));
+        List<String> warnings = new ArrayList<>();
+        Consumer<String> warn = options.notes().andThen(warnings::add);
+        Extent.of(top).warnings(wanted, name).forEach(warn);
+        installedLibraries(name, folder, top, wanted).ifPresent(warn);
+        List<Path> jars = make(name, key, folder, jar, pid, warn);
+        // A cached build would lose its warnings, and keep outdated snapshots.
+        return warnings.isEmpty() && !new Poms(folder).takesSnapshots() ? kept.storeCommit(key, jars) : kept.copy(jars);
+    }
+
+    /** Returns a warning if Maven's usual build of a folder depends on other projects of the same repository. */
+    private Optional<String> installedLibraries(String name, Path folder, Path top, Extent extent) {
+        if (options.command().isPresent() || Recipe.isDrydock(folder)) {
+            return Optional.empty();
+        }
+        Predicate<Path> installed = new Poms(folder).installed();
+        List<String> libraries = extent.names(Extent.State.PRESENT).stream()
+                .filter(POM.asMatchPredicate())
+                .filter(file -> installed.test(top.resolve(file)))
+                .toList();
+        return libraries.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "warning: the build of " + name + " leaves out projects of this repository that it depends on ("
+                                + ListText.first(libraries, EXAMPLES, ", ")
+                                + "), so both builds get their installed jars. To compare them, make them modules of one project, or build them with --build.");
     }
 
     /** Runs the build and returns its jars. */
-    private List<Path> make(String name, String key, Path folder, Optional<Path> named, Path pid) throws IOException {
-        Recipe recipe = recipe(folder, name);
+    private List<Path> make(String name, String key, Path folder, Optional<Path> named, Path pid, Consumer<String> warn)
+            throws IOException {
+        Path script = kept.log(key + ".gradle");
+        Recipe recipe = options.command().isPresent()
+                ? recipe(folder, name)
+                : recipe(folder, name).rewriting(script);
         Map<Path, String> before = BenchmarkJars.present(folder);
         Path log = kept.log(key + ".log");
         options.notes().accept("Building " + name + " ...");
@@ -156,9 +201,10 @@ final class ProjectBuilds {
         new BuildRun(name, log, machine.environment(folder), options.notes()).run(recipe.command(), folder, pid);
         Files.deleteIfExists(pid);
         Files.deleteIfExists(log);
+        Files.deleteIfExists(script);
         Duration time = Duration.between(start, Instant.now());
         options.notes().accept("Built " + name + " in " + time.toSeconds() + " s.");
-        return jars(folder, named.or(() -> recipe.jar().map(folder::resolve)), name, before);
+        return jars(folder, named.or(() -> recipe.jar().map(folder::resolve)), name, before, warn);
     }
 
     private Recipe recipe(Path folder, String shown) {
@@ -177,7 +223,8 @@ final class ProjectBuilds {
     }
 
     /** Finds the jars of a finished build. */
-    private List<Path> jars(Path folder, Optional<Path> jar, String shown, Map<Path, String> before) {
+    private List<Path> jars(
+            Path folder, Optional<Path> jar, String shown, Map<Path, String> before, Consumer<String> warn) {
         if (jar.isPresent() && Files.exists(jar.get())) {
             return ClassPath.of(jar.get(), jar.get().getFileName().toString());
         }
@@ -201,6 +248,10 @@ final class ProjectBuilds {
             String message =
                     "The build of " + shown + " did not create " + named().orElse(jar.get()) + ". " + e.getMessage();
             throw e instanceof NoBenchmarksException ? new NoBenchmarksException(message) : new InputException(message);
+        }
+        if (!BenchmarkJars.isWritten(found, before)) {
+            warn.accept("warning: the build of " + shown + " did not write " + folder.relativize(found)
+                    + ", which is measured as its result. Use --jar to name the jar that it builds.");
         }
         named().or(() -> jar)
                 .ifPresent(missing -> options.notes()
@@ -255,13 +306,14 @@ final class ProjectBuilds {
     }
 
     /** Cache name of a commit's build, which covers everything that it depends on. */
-    private String key(String commit) {
+    private String key(String commit, Extent extent) {
         Path top = project.checkout().orElseThrow().top();
         String how = String.join(
                 "\0",
                 options.command().orElse(""),
                 top.relativize(project.folder()).toString(),
                 namedWithin(Path.of("")).map(Path::toString).orElse(""),
+                extent.key(),
                 machine.jdkOf(project.folder()));
         return commit.substring(0, 12) + "-" + BuildCache.checksum(how).substring(0, 8);
     }

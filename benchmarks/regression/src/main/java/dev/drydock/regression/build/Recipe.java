@@ -1,8 +1,7 @@
 package dev.drydock.regression.build;
 
+import dev.drydock.record.CommandLineText;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,9 +23,19 @@ record Recipe(String command, Optional<Path> jar) {
     /** A module's jar is made anew, or the shade plugin would start from its own last output, and keep the old libraries in it. */
     private static final String MAVEN_GOAL = " -B -q -DskipTests -Dmaven.jar.forceCreation -Djar.forceCreation package";
 
+    private static final String GRADLE_TASK = " -q jmhJar";
+
+    /** Only a jar that a build has written is known to be its own, and up to date. Gradle's --rerun needs version 7.6. */
+    private static final String RERUN = """
+            gradle.beforeProject { project ->
+                project.tasks.configureEach { task ->
+                    if (task.name == 'jmhJar') task.outputs.upToDateWhen { false }
+                }
+            }
+            """;
+
     private static final Pattern PROCESSORS = Pattern.compile("<annotationProcessor|<proc>|compiler\\.proc|-proc:");
     private static final int WITHOUT_DISCOVERY = 23;
-    private static final int MODULE_DEPTH = 3;
 
     /** Builds the jar of any commit without checks. A commit ignores the switches that it does not know. */
     private static final Recipe DRYDOCK = new Recipe(
@@ -45,7 +54,7 @@ record Recipe(String command, Optional<Path> jar) {
         }
         if (GRADLE.stream().anyMatch(name -> Files.exists(folder.resolve(name)))) {
             String gradle = Files.isExecutable(folder.resolve("gradlew")) ? "./gradlew" : "gradle";
-            return Optional.of(new Recipe(gradle + " -q jmhJar", Optional.empty()));
+            return Optional.of(new Recipe(gradle + GRADLE_TASK, Optional.empty()));
         }
         return Optional.empty();
     }
@@ -66,23 +75,29 @@ record Recipe(String command, Optional<Path> jar) {
                 : this;
     }
 
+    /** Returns this build with an init script that makes Gradle write its jars again, if it is Gradle's. Writes that script. */
+    Recipe rewriting(Path script) throws IOException {
+        if (!command.endsWith(GRADLE_TASK)) {
+            return this;
+        }
+        Files.writeString(script, RERUN);
+        return new Recipe(
+                command + " -I "
+                        + CommandLineText.quoted(script.toAbsolutePath().toString()),
+                jar);
+    }
+
     /** Returns true if the POMs of a project have JMH's processor, and none of them asks for processors. */
     private static boolean reliesOnDiscovery(Path folder) {
-        StringBuilder poms = new StringBuilder();
-        try (Stream<Path> files = Files.find(folder, MODULE_DEPTH, (file, attributes) -> file.endsWith("pom.xml"))) {
-            files.map(Recipe::text).forEach(poms::append);
-        } catch (IOException | UncheckedIOException e) {
-            // If the processor does not run, the missing benchmarks are reported with the remedy.
-            return false;
-        }
-        return poms.indexOf("jmh-generator-annprocess") >= 0
+        String poms = new Poms(folder).text();
+        return poms.contains("jmh-generator-annprocess")
                 && !PROCESSORS.matcher(poms).find();
     }
 
     /** Returns true if a folder is a checkout of Drydock itself. */
     static boolean isDrydock(Path folder) {
         return Files.exists(folder.resolve("drydock"))
-                && text(folder.resolve("benchmarks/pom.xml")).contains("<groupId>dev.drydock</groupId>");
+                && Poms.read(folder.resolve("benchmarks/pom.xml")).contains("<groupId>dev.drydock</groupId>");
     }
 
     /**
@@ -113,15 +128,7 @@ record Recipe(String command, Optional<Path> jar) {
         Pattern entry = Pattern.compile(
                 "<module>\\s*(\\./)?" + path + "(/|/pom\\.xml)?\\s*<|['\"]:?" + path.replace('/', ':') + "['\"]");
         return Stream.of("pom.xml", "settings.gradle", "settings.gradle.kts")
-                .anyMatch(name -> entry.matcher(text(project.resolve(name))).find());
-    }
-
-    /** Reads a build file; empty if it is missing or unreadable. */
-    private static String text(Path file) {
-        try {
-            return Files.readString(file, StandardCharsets.ISO_8859_1);
-        } catch (IOException e) {
-            return "";
-        }
+                .anyMatch(
+                        name -> entry.matcher(Poms.read(project.resolve(name))).find());
     }
 }

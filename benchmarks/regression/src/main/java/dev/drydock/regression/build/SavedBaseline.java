@@ -54,7 +54,8 @@ record SavedBaseline(String name, List<ComparedBenchmark> results) {
         List<ComparedBenchmark> results = preferring(all, skipped.negate());
         Map<Benchmark, List<ComparedBenchmark>> last = new LinkedHashMap<>();
         for (ComparedBenchmark result : results) {
-            List<ComparedBenchmark> own = last.computeIfAbsent(result.benchmark(), any -> new ArrayList<>());
+            List<ComparedBenchmark> own =
+                    last.computeIfAbsent(result.benchmark().plain(), any -> new ArrayList<>());
             if (own.isEmpty() || result.hasCounts()) {
                 own.removeIf(each -> !each.hasCounts() || each.conditions().equals(result.conditions()));
                 own.add(result);

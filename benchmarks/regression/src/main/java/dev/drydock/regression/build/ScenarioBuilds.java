@@ -3,6 +3,7 @@ package dev.drydock.regression.build;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.files.FileTree;
 import dev.drydock.regression.Build;
+import dev.drydock.regression.BuildFiles;
 import dev.drydock.regression.BuildNames;
 import dev.drydock.regression.build.BuildCache.Kept;
 import dev.drydock.regression.build.ProjectBuilds.Built;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
  * Drydock is treated as another version of the first plug-in, and runs with the installed Drydock.
  */
 record ScenarioBuilds(BuildOptions options, BuildHost machine, BuildCache kept) {
+    private static final String PROVIDERS = "META-INF/services/dev.drydock.";
 
     /** The running Drydock with the plug-ins. */
     Build current() throws IOException {
@@ -27,9 +29,8 @@ record ScenarioBuilds(BuildOptions options, BuildHost machine, BuildCache kept) 
         }
         Path first = options.plugins().get(0);
         Kept plugin = plugin(first);
-        return new Build(
-                BuildNames.ofFile(first.toString(), plugin.checksum()),
-                join(application.classPath(), plugin.classPath(), plugins(1)));
+        return joined(
+                BuildNames.ofFile(first.toString(), plugin.checksum()), application.classPath(), plugin.classPath());
     }
 
     /** Adds to a build what it lacks to run scenarios. */
@@ -41,14 +42,46 @@ record ScenarioBuilds(BuildOptions options, BuildHost machine, BuildCache kept) 
                     .forEach(plugin -> options.notes()
                             .accept("warning: " + built.name() + " is a build of Drydock, so it runs today's " + plugin
                                     + "."));
-            return new Build(built.name(), join(classPath, plugins(0), List.of()));
+            List<Path> plugins = plugins(0);
+            return new Build(built.name(), join(classPath, plugins), plugins);
         }
         if (options.plugins().isEmpty()) {
             throw new InputException(
                     built.name() + " must contain Drydock to run scenarios, but does not. If it is a plug-in,"
                             + " name the newer version of it with --plugin.");
         }
-        return new Build(built.name(), join(kept.copy(machine.application()).classPath(), classPath, plugins(1)));
+        return joined(built.name(), kept.copy(machine.application()).classPath(), classPath);
+    }
+
+    /** Returns Drydock with a version of the first plug-in. */
+    private Build joined(String name, List<Path> application, List<Path> first) throws IOException {
+        List<Path> plugins = join(first, plugins(1));
+        Build build = new Build(name, join(application, plugins), plugins);
+        // Plug-ins without a provider of Drydock's run only in gRPC's loader, which has their own libraries.
+        if (new BuildFiles(new Build(name, plugins))
+                .byName().keySet().stream().anyMatch(file -> file.startsWith(PROVIDERS))) {
+            warnOfLibraries(build);
+        }
+        return build;
+    }
+
+    /** As in a run, Drydock's libraries come first. */
+    private void warnOfLibraries(Build build) {
+        BuildFiles files = new BuildFiles(build);
+        List<String> unused = files.hidden().stream()
+                .filter(each -> each.isClass()
+                        && !build.plugins()
+                                .contains(files.byName().get(each.name()).place()))
+                .map(BuildFiles.Entry::place)
+                .filter(build.plugins()::contains)
+                .distinct()
+                .map(BuildCache::originalName)
+                .toList();
+        if (!unused.isEmpty()) {
+            options.notes()
+                    .accept("warning: " + build.name() + " runs with Drydock's versions of classes in "
+                            + String.join(", ", unused) + ". To measure its own, relocate their packages.");
+        }
     }
 
     /** Takes the build of --jar, which {@link #complete} puts in place of the first plug-in. */
@@ -74,7 +107,7 @@ record ScenarioBuilds(BuildOptions options, BuildHost machine, BuildCache kept) 
             return BuildNames.ofFile("drydock", application.checksum());
         }
         String name = checkout.get().shortName(head.get());
-        return checkout.get().hasChanges() ? BuildNames.changed(name, application.checksum()) : name;
+        return checkout.get().changes().any() ? BuildNames.changed(name, application.checksum()) : name;
     }
 
     private List<Path> plugins(int from) throws IOException {
@@ -88,11 +121,11 @@ record ScenarioBuilds(BuildOptions options, BuildHost machine, BuildCache kept) 
     private Kept plugin(Path jar) throws IOException {
         Kept copy = kept.copy(ClassPath.of(options.folder().resolve(jar), jar.toString()));
         options.warnIfOutdated(jar);
-        options.warnOfFolders(jar.toString(), copy.classPath());
+        options.warnOfUnused(jar.toString(), copy.classPath());
         return copy;
     }
 
-    private static List<Path> join(List<Path> first, List<Path> second, List<Path> third) {
-        return Stream.of(first, second, third).flatMap(List::stream).toList();
+    private static List<Path> join(List<Path> first, List<Path> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
     }
 }

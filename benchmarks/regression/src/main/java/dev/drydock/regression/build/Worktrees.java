@@ -43,7 +43,7 @@ final class Worktrees {
      *
      * @param name of the lock held by the caller; also identifies leftovers of this work
      */
-    <T> T with(String name, Checkout repository, String commit, Work<T> work) throws IOException {
+    <T> T with(String name, Checkout repository, Extent extent, String commit, Work<T> work) throws IOException {
         Path place = folder.resolve(name);
         removeLeftovers(name);
         Files.createDirectories(place);
@@ -52,8 +52,7 @@ final class Worktrees {
         try {
             Path top = place.resolve(CHECKOUT);
             // Git hooks are meant for the user's checkout only.
-            repository
-                    .git()
+            LargeFiles.leftOut(repository.top())
                     .need(
                             "-c",
                             "core.hooksPath=/dev/null",
@@ -64,7 +63,8 @@ final class Worktrees {
                             "--detach",
                             top.toString(),
                             commit);
-            new Submodules(repository).checkOut(top);
+            new Submodules(repository.top(), extent.names(Extent.State.EMPTY)).checkOut(top);
+            LargeFiles.fill(top, extent.names(Extent.State.POINTER));
             return work.in(top, place.resolve(PROCESS));
         } finally {
             cleanup.close();

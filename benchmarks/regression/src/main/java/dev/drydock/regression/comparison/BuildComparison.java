@@ -87,9 +87,9 @@ public final class BuildComparison {
      */
     public BuildComparison(Race race, Shard shard, List<ComparedBenchmark> saved, ComparisonOrigin origin) {
         Map<Benchmark, ComparedBenchmark> before = new HashMap<>();
-        saved.forEach(result -> before.merge(result.benchmark(), result, origin::closer));
+        saved.forEach(result -> before.merge(result.benchmark().plain(), result, origin::closer));
         for (ComparedBenchmark result : race.benchmarks().stream()
-                .map(before::get)
+                .map(each -> before.get(each.plain()))
                 .filter(Objects::nonNull)
                 .toList()) {
             if (!Build.isSameName(result.newBuild(), origin.oldBuild())) {
@@ -99,26 +99,31 @@ public final class BuildComparison {
                 notes.add("warning: bytes that were saved on another version of Java are not compared");
             }
             if (!result.flags().equals(origin.flags())) {
-                notes.add("warning: no counts were saved with this run's flags, so flags may explain a difference");
+                notes.add("warning: " + result.newBuild()
+                        + " was saved with other flags, so flags may explain or hide a difference");
             }
         }
-        List<Benchmark> common =
-                race.benchmarks().stream().filter(before::containsKey).toList();
+        List<Benchmark> common = race.benchmarks().stream()
+                .filter(each -> before.containsKey(each.plain()))
+                .toList();
         this.race = race;
         // The saved results may be those of this shard alone, so they have no say in what belongs to it.
         List<Benchmark> own = shard.of(race.benchmarks());
         // An added or a removed benchmark moves others to other shards, which may not have these results.
         this.benchmarks = common.size() == race.benchmarks().size() ? own : common;
         this.anyInCommon = !common.isEmpty();
-        this.unmatched = own.stream().filter(each -> !before.containsKey(each)).toList();
+        this.unmatched = own.stream().filter(each -> !common.contains(each)).toList();
         this.measuring = (benchmark, number, progress, clock) ->
-                new CountMeasurement(race, benchmark, number, before.get(benchmark), origin, progress);
+                new CountMeasurement(race, benchmark, number, before.get(benchmark.plain()), origin, progress);
         this.origin = origin;
         this.reasons = any -> List.of();
         note("no saved counts: ", unmatched.stream());
         note(
                 "saved, but removed or not selected: ",
-                saved.stream().map(ComparedBenchmark::benchmark).distinct().filter(each -> !common.contains(each)));
+                saved.stream()
+                        .map(ComparedBenchmark::benchmark)
+                        .distinct()
+                        .filter(each -> common.stream().map(Benchmark::plain).noneMatch(each.plain()::equals)));
     }
 
     private void note(String start, Stream<Benchmark> some) {

@@ -119,7 +119,10 @@ public record AcceptedCounts(int jdk, List<Counted> all) {
                     .filter(each ->
                             !(each instanceof Same) || now.of(each.benchmark()).equals(of(each.benchmark())))
                     .toList();
-            now.accepting(current, jdkNow).write(file);
+            AcceptedCounts next = now.accepting(current, jdkNow);
+            if (Files.exists(file) || !next.all.isEmpty()) {
+                next.write(file);
+            }
         }
     }
 

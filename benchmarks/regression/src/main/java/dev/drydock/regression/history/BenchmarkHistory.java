@@ -5,6 +5,7 @@ import dev.drydock.regression.history.Doubt.Reason;
 import dev.drydock.stats.Steps;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The curves of one benchmark, and whether they can be trusted together.
@@ -18,6 +19,28 @@ public record BenchmarkHistory(Benchmark benchmark, List<Curve> curves, boolean 
     public BenchmarkHistory {
         curves = List.copyOf(curves);
         unchecked = List.copyOf(unchecked);
+    }
+
+    /** Returns it with doubts about the whole benchmark, which the first curve gets. */
+    BenchmarkHistory with(List<Doubt> doubts) {
+        List<Curve> all = Stream.concat(
+                        curves.stream().limit(1).map(first -> first.with(doubts)),
+                        curves.stream().skip(1))
+                .toList();
+        return new BenchmarkHistory(benchmark, all, perEvent, unchecked);
+    }
+
+    /** Returns true if both have their steps at the same builds, and in the same direction. */
+    boolean blamesLike(BenchmarkHistory other) {
+        return blamed().equals(other.blamed());
+    }
+
+    private List<?> blamed() {
+        return curves.stream()
+                .flatMap(curve -> curve.steps().stream()
+                        .map(step ->
+                                List.of(curve.quantity(), curve.since(step).build(), step.after() > step.before())))
+                .toList();
     }
 
     /** Returns the date of its last step; empty if it has none. */

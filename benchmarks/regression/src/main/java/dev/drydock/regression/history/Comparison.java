@@ -1,5 +1,6 @@
 package dev.drydock.regression.history;
 
+import dev.drydock.regression.BuildNames;
 import java.util.Comparator;
 
 /**
@@ -13,4 +14,9 @@ record Comparison(String oldBuild, String newBuild, int place, int round) {
     /** The order of the points on a curve. */
     static final Comparator<Comparison> ORDER =
             Comparator.comparingInt(Comparison::place).thenComparingInt(Comparison::round);
+
+    /** Returns true if both builds have the same code, under whichever names. */
+    boolean isWithItself() {
+        return BuildNames.haveSameCode(oldBuild, newBuild);
+    }
 }

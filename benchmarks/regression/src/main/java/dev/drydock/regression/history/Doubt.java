@@ -16,7 +16,7 @@ public record Doubt(Reason reason, String build) {
         MISSING,
         /** No earlier result has measured the baseline, so a new curve begins. */
         UNLINKED,
-        /** Neither the file's lines nor its dates have the builds in the curve's order. */
+        /** Lines, dates or other curves suggest another order of the builds, with other steps. */
         UNORDERED,
         /** A result compares a commit with a later build, and is left out. */
         REVERSED,
@@ -26,6 +26,8 @@ public record Doubt(Reason reason, String build) {
         UNLISTED,
         /** The build before a step may have had a part of it, or all. */
         GRADUAL,
+        /** A step has another size than the change between its two builds. */
+        MIXED,
         /** Changes that were too small by themselves have added up. */
         CREEP,
         /** A change coincides with one of the JDK, the flags, the machine or the way of counting. */

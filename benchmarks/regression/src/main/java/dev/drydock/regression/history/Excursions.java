@@ -54,8 +54,9 @@ final class Excursions {
 
     /** Returns the number of values from an index on that leave the level far behind, if the next one is back; otherwise 0. */
     private static int lengthAt(double[] logs, int at, double margin) {
+        DoubleSummaryStatistics away = new DoubleSummaryStatistics();
         for (int until = at + 1; until < at + Steps.SHORTEST && until < logs.length; until++) {
-            DoubleSummaryStatistics away = Arrays.stream(logs, at, until).summaryStatistics();
+            away.accept(logs[until - 1]);
             double gap = Math.max(
                     away.getMin() - Math.max(logs[at - 1], logs[until]),
                     Math.min(logs[at - 1], logs[until]) - away.getMax());

@@ -1,44 +1,57 @@
 package dev.drydock.regression.history;
 
-import java.util.Collection;
-import java.util.Collections;
+import dev.drydock.regression.Benchmark;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.SequencedMap;
 
 /** A benchmark that fails or is skipped saves no result, so only the other benchmarks show that it lacks one. */
 final class LaterBuilds {
 
-    private final List<String> builds;
+    private final List<Map.Entry<String, Integer>> builds;
     private final Map<String, Integer> numbers = new HashMap<>();
-    private final List<NavigableSet<Integer>> measured;
+    private final Map<Benchmark, BitSet> measured = new HashMap<>();
 
     /**
-     * @param builds all that were measured, in order
+     * @param builds all that were measured, in the order of their lines, each with the moment of its first result
      * @param jobs the results of each benchmark, or of each of its branches
      */
-    LaterBuilds(List<String> builds, Collection<List<SavedResult>> jobs) {
-        this.builds = builds;
-        builds.forEach(build -> numbers.put(build, numbers.size()));
-        this.measured = jobs.stream().map(this::numbers).toList();
+    LaterBuilds(SequencedMap<String, Integer> builds, Map<Benchmark, List<SavedResult>> jobs) {
+        this.builds = List.copyOf(builds.entrySet());
+        builds.keySet().forEach(build -> numbers.put(build, numbers.size()));
+        jobs.forEach((job, results) -> measured.put(job, numbers(job, results)));
     }
 
-    private NavigableSet<Integer> numbers(List<SavedResult> job) {
-        return job.stream().map(each -> numbers.get(each.newBuild())).collect(Collectors.toCollection(TreeSet::new));
+    /** What a fork has lent to a branch may be of another job's jar. */
+    private BitSet numbers(Benchmark job, List<SavedResult> results) {
+        BitSet own = new BitSet();
+        results.stream()
+                .filter(each -> Variations.isOwn(job, each.result().conditions()))
+                .forEach(each -> own.set(numbers.get(each.newBuild())));
+        return own;
     }
 
-    /** Returns the first build after all of a job's. It must be of a job that shares one with it, not of another jar. */
-    Optional<String> after(List<SavedResult> results) {
-        NavigableSet<Integer> own = numbers(results);
-        return measured.stream()
-                .filter(job -> job.last() > own.last() && !Collections.disjoint(own, job))
-                .map(job -> Objects.requireNonNull(job.higher(own.last())))
-                .min(Integer::compare)
-                .map(builds::get);
+    /**
+     * Returns the first build that a job lacks, and may not have passed. A retry has a late line, and a moved line a late date, so
+     * passing takes both. The build must be of a job that shares one with it, not of another jar.
+     */
+    Optional<String> after(Benchmark job) {
+        BitSet own = measured.get(job);
+        BitSet related = new BitSet();
+        measured.values().stream().filter(own::intersects).forEach(related::or);
+        Optional<String> first = Optional.empty();
+        int passed = -1;
+        for (int at = related.length() - 1; at >= 0; at = related.previousSetBit(at - 1)) {
+            Map.Entry<String, Integer> build = builds.get(at);
+            if (own.get(at)) {
+                passed = Math.max(passed, build.getValue());
+            } else if (build.getValue() > passed) {
+                first = Optional.of(build.getKey());
+            }
+        }
+        return first;
     }
 }

@@ -1,17 +1,16 @@
 package dev.drydock.regression.history;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
-import java.util.Set;
+import java.util.Queue;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * One order that has several others within it. Where they leave a choice or contradict each other, the lowest number comes first.
@@ -20,23 +19,24 @@ import java.util.stream.Collectors;
  */
 record MergedOrder(List<Integer> all, boolean agreed) {
 
-    private record Link(int earlier, int later) {}
-
-    /** Merges lists of numbers. Only the first place of a number in a list counts. */
+    /** Merges lists of numbers, none of which has a number twice. */
     static MergedOrder of(Collection<List<Integer>> orders) {
-        Set<Integer> numbers = new HashSet<>();
-        Set<Link> links = new HashSet<>();
+        // The first attempt puts off all that a contradiction blocks, so it only shows which numbers are too late in a
+        // list.
+        Map<Integer, Integer> first = ranks(sorted(orders));
+        List<List<Integer>> kept = new ArrayList<>();
         for (List<Integer> order : orders) {
-            List<Integer> own = order.stream().distinct().toList();
-            numbers.addAll(own);
-            for (int i = 1; i < own.size(); i++) {
-                links.add(new Link(own.get(i - 1), own.get(i)));
+            List<Integer> rising = new ArrayList<>();
+            for (int number : order) {
+                if (rising.isEmpty() || first.get(rising.getLast()) < first.get(number)) {
+                    rising.add(number);
+                } else {
+                    kept.add(List.of(number));
+                }
             }
+            kept.add(rising);
         }
-        // The first attempt puts off all that a contradiction blocks, so it only shows which links must go.
-        Map<Integer, Integer> first = ranks(sorted(numbers, links));
-        boolean contradict = links.removeIf(link -> first.get(link.earlier) > first.get(link.later));
-        return new MergedOrder(sorted(numbers, links), !contradict);
+        return new MergedOrder(sorted(kept), kept.size() == orders.size());
     }
 
     /** Returns how many different numbers are before each. */
@@ -46,20 +46,31 @@ record MergedOrder(List<Integer> all, boolean agreed) {
         return ranks;
     }
 
-    private static List<Integer> sorted(Set<Integer> numbers, Set<Link> links) {
-        Map<Integer, List<Link>> next = links.stream().collect(Collectors.groupingBy(Link::earlier));
+    /** A number is ready once it heads all its lists. */
+    private static List<Integer> sorted(Collection<List<Integer>> orders) {
+        Map<Integer, List<Queue<Integer>>> queues = new HashMap<>();
         NavigableMap<Integer, Integer> waitsFor = new TreeMap<>();
-        numbers.forEach(number -> waitsFor.put(number, 0));
-        links.forEach(link -> waitsFor.merge(link.later, 1, Integer::sum));
-        NavigableSet<Integer> ready = new TreeSet<>(numbers);
+        for (List<Integer> order : orders) {
+            Queue<Integer> queue = new ArrayDeque<>(order);
+            for (Integer number : order) {
+                queues.computeIfAbsent(number, _ -> new ArrayList<>()).add(queue);
+                waitsFor.merge(number, number.equals(queue.peek()) ? 0 : 1, Integer::sum);
+            }
+        }
+        NavigableSet<Integer> ready = new TreeSet<>(waitsFor.keySet());
         ready.removeIf(number -> waitsFor.get(number) > 0);
         List<Integer> all = new ArrayList<>();
         while (!waitsFor.isEmpty()) {
-            all.add(ready.isEmpty() ? waitsFor.firstKey() : ready.removeFirst());
-            waitsFor.remove(all.getLast());
-            for (Link link : next.getOrDefault(all.getLast(), List.of())) {
-                if (waitsFor.containsKey(link.later) && waitsFor.merge(link.later, -1, Integer::sum) == 0) {
-                    ready.add(link.later);
+            Integer next = ready.isEmpty() ? waitsFor.firstKey() : ready.removeFirst();
+            all.add(next);
+            waitsFor.remove(next);
+            for (Queue<Integer> queue : queues.get(next)) {
+                boolean heads = next.equals(queue.peek());
+                while (!queue.isEmpty() && !waitsFor.containsKey(queue.element())) {
+                    queue.remove();
+                }
+                if (heads && !queue.isEmpty() && waitsFor.merge(queue.element(), -1, Integer::sum) == 0) {
+                    ready.add(queue.element());
                 }
             }
         }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.commons.math3.stat.StatUtils;
 import org.apache.commons.math3.util.FastMath;
 
 /**
@@ -55,9 +56,10 @@ final class NoisySteps {
         List<Integer> jumps = new ArrayList<>();
         List<Double> noise = new ArrayList<>();
         for (int at = 1; at < values.length; at++) {
-            if (at < Steps.SHORTEST || gap(values, at) <= leastJump(noise, margin)) {
+            double gap = gap(values, at);
+            if (at < Steps.SHORTEST || gap <= 1 + margin || gap <= leastJump(noise)) {
                 // A lasting slowdown is no noise, even if it is too early or too small for a jump.
-                if (values[at] < values[at - 1] || gap(values, at) <= 1 + margin) {
+                if (values[at] < values[at - 1] || gap <= 1 + margin) {
                     noise.add(Math.max(values[at] / values[at - 1], values[at - 1] / values[at]));
                 }
             } else if (at + Steps.SHORTEST <= values.length) {
@@ -72,23 +74,23 @@ final class NoisySteps {
 
     /** Returns the factor between the two sides of an index; at most 1 if they overlap. */
     private static double gap(double[] values, int at) {
-        Samples left = part(values, Math.max(0, at - Steps.SHORTEST), at);
-        Samples right = part(values, at, Math.min(values.length, at + Steps.SHORTEST));
-        return Math.max(right.min() / left.max(), left.min() / right.max());
+        int before = Math.min(at, Steps.SHORTEST);
+        int after = Math.min(values.length - at, Steps.SHORTEST);
+        return Math.max(
+                StatUtils.min(values, at, after) / StatUtils.max(values, at - before, before),
+                StatUtils.min(values, at - before, before) / StatUtils.max(values, at, after));
     }
 
     /** @param noise the factors between earlier neighbours, without the jumps */
-    private static double leastJump(List<Double> noise, double margin) {
+    private static double leastJump(List<Double> noise) {
         if (noise.isEmpty()) {
-            return 1 + margin;
+            return 1;
         }
-        Samples recent = Samples.of(noise.subList(Math.max(0, noise.size() - RECENT), noise.size()).stream()
-                .mapToDouble(Double::doubleValue)
-                .toArray());
+        Samples recent = Samples.of(noise.subList(Math.max(0, noise.size() - RECENT), noise.size()));
         // The highest may be a small step, and the two highest a change that was reverted.
         double high = recent.quantile(0.9);
         double third = recent.size() > Steps.SHORTEST ? recent.ranked(recent.size() - 2) : high;
-        return Math.max(1 + margin, Math.min(high * high, FastMath.pow(third, FAR)));
+        return Math.min(high * high, FastMath.pow(third, FAR));
     }
 
     /** Returns the jumps at these ascending indices, and the steps between them. */
@@ -123,9 +125,5 @@ final class NoisySteps {
                         > margin * Math.min(step.before(), step.after()))
                 .findFirst()
                 .orElse(single);
-    }
-
-    private static Samples part(double[] values, int from, int until) {
-        return Samples.of(Arrays.copyOfRange(values, from, until));
     }
 }

@@ -2,11 +2,15 @@ package dev.drydock.regression.history;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -25,7 +29,7 @@ final class Places {
     /** For each line, the number of branches that have it. */
     private final Map<Integer, Integer> sharing = new HashMap<>();
 
-    private final boolean agreed;
+    private final MergedOrder byLine;
 
     /** The place of each visit in the whole file. */
     private final Map<Integer, Integer> places;
@@ -34,9 +38,12 @@ final class Places {
      * The order of one branch.
      *
      * @param places of each result
-     * @param certain true if its builds have the order of their first lines in the file, or of their dates unless all lines deny that
+     * @param rivals other orders that may be the true one
      */
-    record Placed(List<Integer> places, boolean certain) {}
+    record Placed(List<Integer> places, List<Rival> rivals) {}
+
+    /** @param build the one that it moves farthest */
+    record Rival(List<Integer> places, String build) {}
 
     private record Visited(SavedResult result, int visit) {}
 
@@ -49,9 +56,8 @@ final class Places {
             builds.put(each.visit, each.result.newBuild());
             sharing.merge(each.result.line(), 1, Integer::sum);
         });
-        MergedOrder byLine = merged(all, Comparator.comparingInt(each -> each.result.line()));
-        agreed = byLine.agreed();
-        places = MergedOrder.ranks((agreed ? byLine : merged(all, BY_MOMENT)).all());
+        byLine = merged(all, Comparator.comparingInt(each -> each.result.line()));
+        places = MergedOrder.ranks((byLine.agreed() ? byLine : merged(all, BY_MOMENT)).all());
     }
 
     private List<Visited> visited(List<SavedResult> branch) {
@@ -82,37 +88,54 @@ final class Places {
         return MergedOrder.of(orders);
     }
 
+    /** An order is certain if the file's first lines or first dates have it, unless it overrules lines that someone may have moved, or a jar that may have returned. */
     Placed of(List<SavedResult> branch) {
         List<Visited> visited = visited(branch);
         List<Integer> each = visited.stream().map(Visited::visit).toList();
         List<Integer> own = each.stream().distinct().toList();
-        List<Integer> chosen = agreed ? own : reordered(visited);
-        List<Integer> byLine = sorted(own, firstLines);
-        return new Placed(
-                each.stream().map(MergedOrder.ranks(chosen)::get).toList(),
-                chosen.equals(byLine) || (chosen.equals(own.stream().sorted().toList()) && !own.equals(byLine)));
+        List<Integer> ownDates = visited.stream()
+                .sorted(BY_MOMENT)
+                .map(Visited::visit)
+                .distinct()
+                .toList();
+        List<Integer> chosen = byLine.agreed() ? own : reordered(ownDates);
+        List<List<Integer>> ofFile =
+                List.of(sorted(own, firstLines), own.stream().sorted().toList());
+        Set<List<Integer>> others = new LinkedHashSet<>(ofFile.contains(chosen) ? List.of() : ofFile);
+        if (!own.equals(chosen) && (!own.equals(ownDates) || branch.stream().anyMatch(SavedResult::isOfJar))) {
+            others.add(own);
+        }
+        Map<Integer, Integer> ranks = MergedOrder.ranks(chosen);
+        List<Rival> rivals = new ArrayList<>();
+        for (List<Integer> order : others) {
+            Map<Integer, Integer> other = MergedOrder.ranks(order);
+            int moved = Collections.max(
+                    order, Comparator.comparingInt(visit -> Math.abs(other.get(visit) - ranks.get(visit))));
+            rivals.add(new Rival(each.stream().map(other::get).toList(), builds.get(moved)));
+        }
+        return new Placed(each.stream().map(ranks::get).toList(), rivals);
     }
 
     /** After a contradiction, a visit moves before those that follow it both in the whole file's order and by their first dates. */
-    private List<Integer> reordered(List<Visited> branch) {
-        List<Integer> order = new ArrayList<>();
-        for (int visit :
-                branch.stream().sorted(BY_MOMENT).map(Visited::visit).distinct().toList()) {
+    private List<Integer> reordered(List<Integer> visits) {
+        record Ranked(int visit, int place) {}
+        List<Ranked> order = new ArrayList<>();
+        for (int visit : visits) {
+            int place = places.get(visit);
             int at = order.size();
-            while (at > 0 && visit < order.get(at - 1) && places.get(visit) < places.get(order.get(at - 1))) {
+            while (at > 0 && visit < order.get(at - 1).visit && place < order.get(at - 1).place) {
                 at--;
             }
-            order.add(at, visit);
+            order.add(at, new Ranked(visit, place));
         }
-        return order;
+        return order.stream().map(Ranked::visit).toList();
     }
 
-    /** Returns all measured builds in order, each at its first place. */
-    List<String> builds() {
-        return sorted(places.keySet(), places).stream()
-                .map(builds::get)
-                .distinct()
-                .toList();
+    /** Returns all measured builds in the order of the curves' lines, each with the moment of its first result. */
+    SequencedMap<String, Integer> builds() {
+        SequencedMap<String, Integer> moments = new LinkedHashMap<>();
+        byLine.all().forEach(visit -> moments.merge(builds.get(visit), visit, Math::min));
+        return moments;
     }
 
     private static List<Integer> sorted(Collection<Integer> visits, Map<Integer, Integer> ranks) {

@@ -2,10 +2,8 @@ package dev.drydock.regression.history;
 
 import dev.drydock.protocol.InputException;
 import dev.drydock.regression.Benchmark;
-import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.history.Doubt.Reason;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -13,13 +11,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * History of benchmarks from a results file: a curve for each quantity of each benchmark, with its steps.
  *
  * @param benchmarks by name; only those with a curve
  * @param unmeasured those whose results have neither times nor counts
- * @param results number of results
+ * @param results the number behind the curves
  * @param warning about skipped lines
  */
 public record ResultHistory(
@@ -47,13 +46,14 @@ public record ResultHistory(
      */
     public static ResultHistory read(Path file, double margin, Predicate<Benchmark> wanted) {
         ResultFile.Contents contents = ResultFile.read(file);
-        List<ComparedBenchmark> lines = contents.results();
         Map<Benchmark, List<SavedResult>> branches = new HashMap<>();
-        SavedResult.of(lines).stream()
-                .collect(Collectors.groupingBy(each -> each.result().benchmark()))
-                .forEach((benchmark, own) -> branches.putAll(Variations.split(benchmark, own)));
+        SavedResult.of(contents.results()).stream()
+                .collect(Collectors.groupingBy(each -> each.result().benchmark().plain()))
+                .values()
+                .forEach(own ->
+                        branches.putAll(Variations.split(own.getFirst().result().benchmark(), own)));
         Places places = new Places(branches.values());
-        LaterBuilds later = new LaterBuilds(places.builds(), branches.values());
+        LaterBuilds later = new LaterBuilds(places.builds(), branches);
         Map<Boolean, List<BenchmarkHistory>> empty =
                 branches.keySet().stream().filter(wanted).sorted(ORDER).toList().parallelStream()
                         .map(branch -> history(branch, branches.get(branch), places, later, margin))
@@ -61,9 +61,10 @@ public record ResultHistory(
         return new ResultHistory(
                 empty.get(false),
                 empty.get(true).stream().map(BenchmarkHistory::benchmark).toList(),
-                (int) lines.stream()
-                        .map(ComparedBenchmark::benchmark)
-                        .filter(wanted)
+                (int) empty.get(false).stream()
+                        .flatMap(each -> branches.get(each.benchmark()).stream())
+                        .map(SavedResult::line)
+                        .distinct()
                         .count(),
                 contents.warnings().stream().findFirst());
     }
@@ -71,11 +72,13 @@ public record ResultHistory(
     private static BenchmarkHistory history(
             Benchmark branch, List<SavedResult> own, Places places, LaterBuilds later, double margin) {
         Places.Placed placed = places.of(own);
-        List<Doubt> doubts = new ArrayList<>();
-        later.after(own).ifPresent(build -> doubts.add(new Doubt(Reason.MISSING, build)));
-        if (!placed.certain()) {
-            doubts.add(new Doubt(Reason.UNORDERED, ""));
-        }
-        return new ResultSeries(branch, own, placed.places()).history(margin, doubts);
+        BenchmarkHistory history = new ResultSeries(branch, own, placed.places()).history(margin);
+        Stream<Doubt> stopped = later.after(branch).stream().map(build -> new Doubt(Reason.MISSING, build));
+        Stream<Doubt> unordered = placed.rivals().stream()
+                .filter(rival -> !new ResultSeries(branch, own, rival.places())
+                        .history(margin)
+                        .blamesLike(history))
+                .map(rival -> new Doubt(Reason.UNORDERED, rival.build()));
+        return history.with(Stream.concat(stopped, unordered.limit(1)).toList());
     }
 }

@@ -6,6 +6,7 @@ import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.ComparedBenchmark.Change;
 import dev.drydock.regression.history.Doubt.Reason;
+import dev.drydock.stats.Steps.Step;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -79,28 +80,37 @@ final class ResultSeries {
         });
     }
 
-    /** Returns the curves of all quantities. The first has the doubts about the whole benchmark. */
-    BenchmarkHistory history(double margin, List<Doubt> doubts) {
+    /** Returns the curves of all quantities. */
+    BenchmarkHistory history(double margin) {
         List<Curve> all = new ArrayList<>();
         quantities.forEach((quantity, levels) -> {
             List<Curve> own = levels.curves(quantity, margin);
             all.add(own.getFirst());
             own.stream().skip(1).map(Curve::unlinked).forEach(all::add);
         });
-        if (!all.isEmpty()) {
-            all.set(0, all.getFirst().with(doubts).with(reversed));
-        }
-        List<Curve> curves = all.stream()
-                .map(curve -> curve.with(curve.steps().stream()
-                        .map(step -> curve.since(step).build())
-                        .filter(borrowed::contains)
-                        .map(build -> new Doubt(Reason.BORROWED, build))
-                        .toList()))
-                .toList();
+        List<Curve> curves =
+                all.stream().map(curve -> curve.with(aboutSteps(curve))).toList();
         return new BenchmarkHistory(
-                benchmark,
-                curves,
-                unit.isPerEvent(),
-                expected.stream().filter(name -> !quantities.containsKey(name)).toList());
+                        benchmark,
+                        curves,
+                        unit.isPerEvent(),
+                        expected.stream()
+                                .filter(name -> !quantities.containsKey(name))
+                                .toList())
+                .with(reversed);
+    }
+
+    private List<Doubt> aboutSteps(Curve curve) {
+        List<Doubt> doubts = new ArrayList<>();
+        for (Step step : curve.steps()) {
+            String build = curve.since(step).build();
+            if (borrowed.contains(build)) {
+                doubts.add(new Doubt(Reason.BORROWED, build));
+            }
+            Stream.of(curve.before(step).build(), build)
+                    .filter(compared::isTwicePlaced)
+                    .forEach(each -> doubts.add(new Doubt(Reason.UNORDERED, each)));
+        }
+        return doubts;
     }
 }

@@ -29,11 +29,24 @@ record SavedResult(String oldBuild, String newBuild, ComparedBenchmark result, i
         int[] moments = new int[lines.size()];
         IntStream.range(0, moments.length).forEach(moment -> moments[byDate.get(moment)] = moment);
         Map<String, List<String>> names = new HashMap<>();
+        Map<String, String> baselines = new HashMap<>();
+        Map<String, String> byChecksum = new HashMap<>();
         List<SavedResult> saved = new ArrayList<>();
         for (ComparedBenchmark each : lines) {
             int line = saved.size();
-            saved.add(new SavedResult(
-                    firstName(each.oldBuild(), names), firstName(each.newBuild(), names), each, line, moments[line]));
+            // A baseline whose name is new may be a jar that the file has under another.
+            String old = baselines.computeIfAbsent(
+                    firstName(each.oldBuild(), names),
+                    name -> byChecksum.getOrDefault(BuildNames.of(name).checksum(), name));
+            SavedResult result = new SavedResult(old, firstName(each.newBuild(), names), each, line, moments[line]);
+            baselines.put(result.newBuild, result.newBuild);
+            if (!BuildNames.of(old).checksum().isEmpty()) {
+                byChecksum.putIfAbsent(BuildNames.of(old).checksum(), old);
+            }
+            if (result.isOfJar()) {
+                byChecksum.put(BuildNames.of(result.newBuild).checksum(), result.newBuild);
+            }
+            saved.add(result);
         }
         return saved;
     }

@@ -7,15 +7,18 @@ import dev.drydock.stats.Steps;
 import dev.drydock.stats.Steps.Step;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.commons.math3.util.FastMath;
 
 /** Checks the steps of a time against what each result knows by itself. A search sees only their values. */
 final class TimeDoubts {
@@ -82,11 +85,14 @@ final class TimeDoubts {
 
     static List<Doubt> of(List<Result> results, List<Step> steps, double margin) {
         List<Doubt> doubts = new ArrayList<>(aboutUnlistedChanges(results, steps, margin));
-        steps.stream()
-                .filter(step -> !results.get(step.at()).provesStep())
-                .forEach(step -> about(step, results).ifPresent(doubts::add));
+        double[] logs =
+                results.stream().mapToDouble(Result::level).map(FastMath::log).toArray();
+        for (Step step : steps) {
+            Optional<Doubt> doubt = results.get(step.at()).provesStep() ? Optional.empty() : about(step, results);
+            doubt.or(() -> aboutSize(step, results, logs, margin)).ifPresent(doubts::add);
+        }
         doubts.addAll(aboutBaselines(results, margin));
-        doubts.addAll(aboutDroppedChanges(results, margin));
+        doubts.addAll(aboutDroppedChanges(results, steps, margin));
         return doubts;
     }
 
@@ -103,7 +109,8 @@ final class TimeDoubts {
         Set<Integer> named = new HashSet<>();
         for (int at = 1; at < results.size(); at++) {
             Result result = results.get(at);
-            int from = result.baseline.at;
+            // The reference may have a point too, from a comparison with itself.
+            int from = result.direct && result.baseline.at == TimeScale.REFERENCE ? at - 1 : result.baseline.at;
             if (result.decided && from != TimeScale.REFERENCE) {
                 double change = result.time.value();
                 Collection<Step> between = listed.subMap(from, false, at, true).values();
@@ -118,22 +125,31 @@ final class TimeDoubts {
         return doubts;
     }
 
-    /** Checks the changes that were taken for noise, and on which later results or the latest level rest. */
-    private static List<Doubt> aboutDroppedChanges(List<Result> results, double margin) {
-        Set<Integer> baselines =
-                results.stream().map(result -> result.baseline.at).collect(Collectors.toSet());
-        List<Result> dropped = IntStream.range(0, results.size())
-                .filter(at -> baselines.contains(at) || (at == results.size() - 1 && results.get(at).direct))
+    /** Checks the changes that were taken for noise or are too small for a step, and on which later results or the latest level rest. */
+    private static List<Doubt> aboutDroppedChanges(List<Result> results, List<Step> steps, double margin) {
+        int[] baselines =
+                results.stream().mapToInt(result -> result.baseline.at).toArray();
+        Set<Integer> used = IntStream.of(baselines).boxed().collect(Collectors.toSet());
+        Set<Integer> listed = steps.stream().map(Step::at).collect(Collectors.toSet());
+        Stream<Doubt> unconfirmed = IntStream.range(0, results.size())
+                .filter(at -> used.contains(at) || (at == results.size() - 1 && results.get(at).direct))
                 .mapToObj(results::get)
-                .filter(Result::dropped)
-                .toList();
-        return Stream.concat(
-                        dropped.stream()
-                                .filter(result -> !result.isWithin(margin))
-                                .map(result -> new Doubt(Reason.UNCONFIRMED, result.build)),
-                        Creep.in(dropped.stream().map(Result::time).toList(), margin).stream()
-                                .map(at -> new Doubt(Reason.CREEP, dropped.get(at).build)))
-                .toList();
+                .filter(result -> result.dropped && !result.isWithin(margin))
+                .map(result -> new Doubt(Reason.UNCONFIRMED, result.build));
+        IntPredicate addsUp = at -> {
+            Result result = results.get(at);
+            return (result.direct || used.contains(at))
+                    && (result.dropped || (Math.abs(result.time.value()) <= margin && !listed.contains(at)));
+        };
+        Stream<Doubt> creeping = Chains.of(baselines, addsUp).stream()
+                .flatMap(chain -> Creep.in(
+                                chain.stream().map(at -> results.get(at).time).toList(), margin)
+                        .stream()
+                        .map(chain::get))
+                .distinct()
+                .sorted()
+                .map(at -> new Doubt(Reason.CREEP, results.get(at).build));
+        return Stream.concat(unconfirmed, creeping).toList();
     }
 
     /**
@@ -154,19 +170,63 @@ final class TimeDoubts {
             if (!baseline.environment.equals(other.environment)
                     && Math.abs(baseline.level() / other.level() - 1) > margin) {
                 doubts.add(new Doubt(Reason.ENVIRONMENT, result.direct ? baseline.build : result.build));
-            } else if (!result.direct && isOutlier(place, results, margin)) {
+            } else if (!result.direct && restsOnOutlier(place, results, margin)) {
                 doubts.add(new Doubt(Reason.UNCONFIRMED, baseline.build));
             }
         }
         return doubts;
     }
 
-    /** Returns true if a result is beyond both of its neighbours by a margin. */
+    /** Returns true if a result, or one of the nearest from which it has its level, is an outlier. */
+    private static boolean restsOnOutlier(int at, List<Result> results, double margin) {
+        return IntStream.iterate(at, each -> each != TimeScale.REFERENCE, each -> results.get(each).baseline.at)
+                .limit(Steps.SHORTEST)
+                .anyMatch(each -> isOutlier(each, results, margin));
+    }
+
+    /**
+     * Returns true if a result is beyond both of its neighbours by a margin. Those that take their level from it are none, and a vague
+     * one gives way to the next.
+     */
     private static boolean isOutlier(int at, List<Result> results, double margin) {
+        double widest = Math.max(margin, VAGUE * results.get(at).reach());
+        Comparator<Integer> preferred = Comparator.comparing(
+                        (Integer each) -> results.get(each).reach() > widest)
+                .thenComparingInt(each -> Math.abs(each - at));
+        Optional<Integer> earlier =
+                IntStream.range(Math.max(0, at - NoisySteps.RECENT), at).boxed().min(preferred);
+        int later = IntStream.range(at + 1, Math.min(results.size(), at + 1 + NoisySteps.RECENT))
+                .filter(each -> results.get(each).baseline.at < at)
+                .boxed()
+                .min(preferred)
+                .orElse(at);
         double own = results.get(at).level();
-        double next = results.get(at + 1).level();
-        double previous = at == 0 ? next : results.get(at - 1).level();
+        double next = results.get(later).level();
+        // A distant result may follow a step, so it alone does not contradict the first. The reference must do so too.
+        double previous = earlier.map(each -> results.get(each).level()).orElse(later == 1 ? next : 1);
         return own > Math.max(previous, next) * (1 + margin) || own * (1 + margin) < Math.min(previous, next);
+    }
+
+    /**
+     * Checks a step against the change between its two builds. Its levels may include changes that were too small for their own.
+     *
+     * @param logs of all levels
+     */
+    private static Optional<Doubt> aboutSize(Step step, List<Result> results, double[] logs, double margin) {
+        int at = step.at();
+        Result first = results.get(at);
+        double own = FastMath.log1p(first.time.value());
+        double noise = first.reach();
+        if (!first.direct) {
+            own = logs[at] - logs[at - 1];
+            double move = Steps.usualMove(
+                    logs, Math.max(0, at - NoisySteps.RECENT), Math.min(logs.length, at + NoisySteps.RECENT));
+            noise = Math.max(noise + results.get(at - 1).reach(), Steps.QUIET * move);
+        }
+        double least = first.time.margin() > 0 ? Math.min(margin, first.time.margin()) : margin;
+        return Math.abs(FastMath.log1p(step.change()) - own) > Math.max(noise, FastMath.log1p(least) / 2)
+                ? Optional.of(new Doubt(Reason.MIXED, first.build))
+                : Optional.empty();
     }
 
     /** Checks a step that no comparison of its two builds proves. */

@@ -5,6 +5,8 @@ import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark.Change;
 import dev.drydock.regression.decision.Series;
 import dev.drydock.regression.history.Doubt.Reason;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -12,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Sorts the times of a benchmark into {@link TimeScale}s. An older build that was not measured itself starts a new scale,
@@ -85,8 +88,12 @@ final class TimeLevels implements Levels {
     @Override
     public List<Curve> curves(String quantity, double scoreMargin) {
         double margin = Series.marginOf(quantity, scoreMargin);
-        times.forEach(
-                (builds, result) -> result.ifPresentOrElse(timed -> place(builds, timed, margin), () -> link(builds)));
+        dropRepeatedPoints();
+        for (List<Comparison> ofBuild : byPlace()) {
+            for (Comparison builds : newestBaselineFirst(ofBuild)) {
+                times.get(builds).ifPresentOrElse(timed -> place(builds, timed, margin), () -> link(builds));
+            }
+        }
         times.forEach((builds, result) -> {
             if (result.isEmpty() && !isOnOneScale(builds)) {
                 doubts.add(new Doubt(Reason.MISSING, builds.newBuild()));
@@ -95,6 +102,32 @@ final class TimeLevels implements Levels {
         return scales.stream()
                 .map(scale -> scale.curve(benchmark, quantity).with(List.copyOf(doubts)))
                 .toList();
+    }
+
+    /** A build that is also compared with itself would have its one time twice, and so confirm it. */
+    private void dropRepeatedPoints() {
+        Set<Integer> timed = times.keySet().stream()
+                .filter(each -> !each.isWithItself() && times.get(each).isPresent())
+                .map(Comparison::place)
+                .collect(Collectors.toSet());
+        times.keySet().removeIf(each -> each.isWithItself() && timed.contains(each.place()));
+    }
+
+    private Collection<List<Comparison>> byPlace() {
+        return times.keySet().stream()
+                .collect(Collectors.groupingBy(Comparison::place, TreeMap::new, Collectors.toList()))
+                .values();
+    }
+
+    /**
+     * Orders the comparisons of one build, whichever job finished first. That with its parent can prove a step, so it must follow the
+     * parent. That with the oldest baseline has what a chain took for noise, so later builds must start from it.
+     */
+    private List<Comparison> newestBaselineFirst(List<Comparison> ofBuild) {
+        Comparator<Comparison> byBaseline = Comparator.comparing(
+                builds -> places.get(orStandIn(builds.oldBuild())),
+                Comparator.nullsFirst(Comparator.comparingInt(Place::index)));
+        return ofBuild.stream().sorted(byBaseline.reversed()).toList();
     }
 
     private void place(Comparison builds, Timed result, double margin) {

@@ -1,6 +1,7 @@
 package dev.drydock.regression.history;
 
 import dev.drydock.regression.Benchmark;
+import dev.drydock.regression.BuildNames;
 import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark.Change;
 import dev.drydock.regression.history.Curve.Point;
@@ -13,10 +14,9 @@ import dev.drydock.stats.Steps;
 import dev.drydock.stats.Steps.Step;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -37,8 +37,8 @@ final class TimeScale {
     /** The indices of the doubtful levels that have served as a baseline. */
     private final Set<Integer> settled = new HashSet<>();
 
-    /** The ratios of each baseline's results so far. */
-    private final Map<String, List<Double>> ratios = new HashMap<>();
+    /** The ratios of the latest results, as far back as they have one baseline. */
+    private final List<Double> siblings = new ArrayList<>();
 
     /**
      * A result and its place.
@@ -83,26 +83,67 @@ final class TimeScale {
         }
         Baseline old = baseline(from);
         double previous = baseline(last()).level();
-        double expected = previous / old.level() - 1;
         double ratio = 1 + time.value();
-        boolean decided = isDecided(time, margin);
-        boolean chance = !decided && (time.pairs().size() == 1 || (time.low() <= expected && expected <= time.high()));
-        boolean noise = chance && time.verdict() == BuildVerdict.NO_DIFFERENCE;
-        boolean doubtful = chance && !noise;
-        double size = Math.abs(time.value());
-        boolean large = size > margin || (time.margin() > 0 && size > time.margin());
-        List<Double> siblings = ratios.computeIfAbsent(old.build(), any -> new ArrayList<>());
+        boolean direct = !levels.isEmpty() && BuildNames.haveSameCode(build(last()), builds.oldBuild());
+        if (!levels.isEmpty() && !levels.getLast().result.baseline().build().equals(old.build())) {
+            siblings.clear();
+        }
         siblings.add(ratio);
-        double kept = decided || (large && !noise) ? ratio : supported(siblings, time);
-        boolean direct = !levels.isEmpty() && build(last()).equals(builds.oldBuild());
+        double expected = previous / old.level() - 1;
+        Evidence evidence = evidence(time, expected);
+        boolean doubtful = evidence == Evidence.DOUBTFUL;
+        // A comparison with itself says nothing about a build's level.
+        double kept = BuildNames.haveSameCode(builds.newBuild(), old.build())
+                ? 1
+                : believed(time, evidence, direct ? 0 : expected);
         // A chain's levels leave its noise out, so that noise is no evidence of one either.
         double searched = old.level() * (direct && !doubtful ? kept : ratio);
-        Result result = new Result(builds.newBuild(), time, environment, old, direct, decided, kept == 1);
+        Result result =
+                new Result(builds.newBuild(), time, environment, old, direct, evidence == Evidence.DECIDED, kept == 1);
         // Other levels rest on several results, or on none.
         double reach = kept == ratio && !doubtful ? result.reach() : 0;
         Baseline own = new Baseline(
                 result.build(), levels.size(), old.drawn() * kept, doubtful ? previous : old.level() * kept, reach);
         levels.add(new Level(result, new Point(result.build(), at, old.drawn() * ratio), searched, own, doubtful));
+    }
+
+    /** What a result says about its build. */
+    private enum Evidence {
+        /** It differs from its baseline. */
+        DECIDED,
+        /** It differs from the previous build. */
+        MOVED,
+        /** It may be at the previous build's level, and is within its margin of its baseline. */
+        NOISE,
+        /** It may be at the previous build's level, or far from it. */
+        DOUBTFUL
+    }
+
+    /** @param expected the change that it would have at the previous build's level */
+    private Evidence evidence(Change time, double expected) {
+        if (isDecided(time, margin)) {
+            return Evidence.DECIDED;
+        }
+        if (time.pairs().size() == 1 || (time.low() <= expected && expected <= time.high())) {
+            return time.verdict() == BuildVerdict.NO_DIFFERENCE ? Evidence.NOISE : Evidence.DOUBTFUL;
+        }
+        return Evidence.MOVED;
+    }
+
+    /**
+     * Returns the ratio to its baseline from which later results start.
+     *
+     * @param offset of the previous build from that baseline
+     */
+    private double believed(Change time, Evidence evidence, double offset) {
+        double ratio = 1 + time.value();
+        double size = Math.abs(time.value());
+        boolean large = size > margin || (time.margin() > 0 && size > time.margin());
+        if (evidence == Evidence.DECIDED || (large && evidence != Evidence.NOISE)) {
+            return ratio;
+        }
+        // Once the curve has left a baseline's level, "no difference" is no reason to go back to exactly that.
+        return supported(time).orElse(offset != 0 && evidence == Evidence.MOVED ? ratio : 1 + offset);
     }
 
     private Baseline baseline(int at) {
@@ -118,15 +159,16 @@ final class TimeScale {
 
     /**
      * Returns the ratio of a result that may be noise: that of its baseline's latest results, as far as its own interval allows.
-     * If they are too few to be a level, it is 1.
+     * If they are too few to be a level, it is empty.
      */
-    private static double supported(List<Double> siblings, Change time) {
+    private OptionalDouble supported(Change time) {
         if (siblings.size() < Steps.SHORTEST) {
-            return 1;
+            return OptionalDouble.empty();
         }
         double median = Samples.of(siblings.subList(siblings.size() - Steps.SHORTEST, siblings.size()))
                 .quantile(0.5);
-        return time.pairs().size() == 1 ? median : Math.max(1 + time.low(), Math.min(median, 1 + time.high()));
+        return OptionalDouble.of(
+                time.pairs().size() == 1 ? median : Math.max(1 + time.low(), Math.min(median, 1 + time.high())));
     }
 
     /** Moves a doubtful level into the range of the results around it, before any other result depends on it. */

@@ -14,6 +14,7 @@ import dev.drydock.regression.turns.TurnTaking;
 import dev.drydock.regression.turns.TurnsClasses;
 import dev.drydock.turns.ScenarioLoop;
 import dev.drydock.turns.ScenarioPlan;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -33,6 +35,8 @@ import java.util.stream.Stream;
  * events, which is the same in every run of a build, is recorded with the times.
  */
 public final class ScenarioRace implements Race {
+    private static final int LAST_LINES = 6;
+
     private final List<Build> builds;
     private final List<MeasuredScenario> scenarios;
     private final ScenarioPlan plan;
@@ -88,7 +92,7 @@ public final class ScenarioRace implements Race {
         return scenarios.stream().map(MeasuredScenario::benchmark).toList();
     }
 
-    /** Lists scenarios whose events differ between the builds, which is known only after the measurement. */
+    /** Lists scenarios whose events differ between builds or runs, which is known only after the measurement. */
     @Override
     public synchronized List<String> notes() {
         return List.copyOf(notes);
@@ -121,11 +125,20 @@ public final class ScenarioRace implements Race {
         try {
             return round(scenario, moreArguments, watch);
         } catch (BrokenBenchmark e) {
-            throw scenario.withPlugins()
-                    ? new BrokenBenchmark(
-                            e.getMessage() + "\nTo repeat it with drydock run, add --plugin with that build's jar.")
-                    : e;
+            throw new BrokenBenchmark(shortened(e.getMessage())
+                    + (scenario.withPlugins()
+                            ? "\nTo repeat it with drydock run, add --plugin with that build's jar."
+                            : ""));
         }
+    }
+
+    /** A run ends with the reason for its failure. The files that it names in the temporary folder will be gone. */
+    private String shortened(String message) {
+        List<String> lines = message.lines()
+                .filter(line -> !line.isBlank() && !line.contains(folder.toString()) && !line.contains("\tat "))
+                .toList();
+        return Stream.concat(lines.stream().limit(1), lines.stream().skip(Math.max(1, lines.size() - LAST_LINES)))
+                .collect(Collectors.joining("\n"));
     }
 
     private Round round(MeasuredScenario scenario, List<List<String>> moreArguments, RoundWatch watch) {
@@ -151,6 +164,12 @@ public final class ScenarioRace implements Race {
                         turn, work.computeIfAbsent(turn.side(), this::work).events()))
                 .toList();
         note(scenario.benchmark(), List.copyOf(work.values()));
+        work.forEach((side, first) -> {
+            if (round.cut().isEmpty() && !work(side).equals(first)) {
+                note("warning: " + scenario.benchmark().name() + " has other events in later runs of "
+                        + builds.get(side).name() + ", so some state outlives a run, and the result may be wrong.");
+            }
+        });
         return new Round(turns, round.cut());
     }
 
@@ -159,8 +178,13 @@ public final class ScenarioRace implements Race {
     }
 
     private JavaProcess process(MeasuredScenario scenario, int side, List<String> moreArguments) {
-        List<String> java =
-                Stream.concat(jvmArguments.stream(), moreArguments.stream()).toList();
+        // gRPC has a loader of its own, which does not see the class path.
+        String plugins = builds.get(side).plugins().stream()
+                .map(Path::toString)
+                .collect(Collectors.joining(File.pathSeparator, "-Ddrydock.plugins=", ""));
+        List<String> java = Stream.of(List.of(plugins), jvmArguments, moreArguments)
+                .flatMap(List::stream)
+                .toList();
         List<String> words = new ArrayList<>(List.of(ScenarioLoop.class.getName()));
         words.addAll(plan.words());
         words.addAll(scenario.command(out(side)));
@@ -181,10 +205,14 @@ public final class ScenarioRace implements Race {
                 counts);
     }
 
-    private synchronized void note(Benchmark benchmark, List<Work> work) {
+    private void note(Benchmark benchmark, List<Work> work) {
         if (work.stream().anyMatch(each -> work.getFirst().hasDifferentEvents(each))) {
-            notes.add(benchmark.name() + " has the same number of events in both builds, but not the same events.");
+            note(benchmark.name() + " has the same number of events in both builds, but not the same events.");
         }
+    }
+
+    private synchronized void note(String sentence) {
+        notes.add(sentence);
     }
 
     @Override

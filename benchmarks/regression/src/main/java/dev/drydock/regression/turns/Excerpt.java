@@ -20,7 +20,7 @@ final class Excerpt {
             "WARNING: (A terminally deprecated method in|Please consider reporting).*",
             "WARNING: (sun\\.misc\\.|.* called by org\\.openjdk\\.jmh\\.).*",
             "\\s+at (org\\.openjdk\\.jmh\\.|.*\\.jmh_generated\\.|java\\.base/).*",
-            "[^ ]+ (±.* )?(ops/|[mnu]?s/op).*"));
+            "(≈ )?[^ ]+ (±.* )?(ops/|[mnu]?s/op).*"));
 
     private Excerpt() {}
 

@@ -6,15 +6,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
 import dev.drydock.regression.Build;
+import dev.drydock.regression.BuildFiles;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -115,6 +121,69 @@ class BuildsTest {
                 .extracting(jar -> jar.getFileName().toString())
                 .containsExactly("000-a.jar", "001-b.jar");
         assertThatThrownBy(() -> here().baseline(".git")).hasMessageContaining("must contain jars");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "p/A.class, one, 0",
+        "p/A.class, two, 2",
+        "p/Notice.class, two, 2",
+        "app.properties, two, 2",
+        "META-INF/LICENSE.txt, two, 0",
+        "META-INF/services/p.A, two, 0",
+        "module-info.class, two, 0"
+    })
+    void aFileThatAnotherVersionHidesIsNamed(String name, String version, int warnings) throws Exception {
+        Repository.jar(file("lib/x-1.0.jar"), "one", name);
+        try (ZipOutputStream jar = new ZipOutputStream(Files.newOutputStream(file("lib/x-1.1.jar")))) {
+            jar.putNextEntry(new ZipEntry(name));
+            jar.write(version.getBytes(StandardCharsets.UTF_8));
+        }
+
+        here().baseline("lib");
+        builds(null, "lib").current();
+
+        assertThat(repository.notes())
+                .filteredOn(note -> note.contains(name + " of x-1.0.jar, not that of x-1.1.jar"))
+                .hasSize(warnings);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"one, dev.drydock.A, 0", "two, dev.drydock.A, 2", "two, org.example.A, 0"})
+    void aLibraryThatDrydockHidesIsNamed(String version, String provided, int warnings) throws Exception {
+        Repository.jar(file("drydock.jar"), "one");
+        Repository.jar(file("mine/mine.jar"), "one", "META-INF/services/" + provided);
+        Repository.jar(file("library.jar"), version, "META-INF/services/io.grpc.LoadBalancerProvider");
+        Builds builds = new Builds(
+                new BuildOptions(
+                        repository.folder(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        true,
+                        List.of(Path.of("mine"), Path.of("library.jar")),
+                        repository.notes()::add),
+                new BuildHost(
+                        place.resolve("kept"), Optional.empty(), List.of(file("drydock.jar")), "", Optional.empty()));
+
+        assertThat(List.of(builds.current(), builds.baseline("mine").build().orElseThrow()))
+                .allMatch(build -> build.plugins().equals(build.classPath().subList(1, 3)));
+        assertThat(repository.notes())
+                .filteredOn(note -> note.contains("Drydock's versions of classes in library.jar"))
+                .hasSize(warnings);
+    }
+
+    @Test
+    void aBaselineWithoutThePlugInsClassesIsAnother() throws Exception {
+        Repository.jar(file("shared.jar"), "shared");
+        Repository.jar(file("one.jar"), "one");
+        Repository.jar(file("two.jar"), "two");
+        Files.writeString(file("javadoc.jar"), "");
+        Function<String, Build> with = jar -> new Build(jar, List.of(), List.of(file(jar), file("shared.jar")));
+
+        assertThat(List.of("one.jar", "two.jar", "javadoc.jar"))
+                .map(with)
+                .map(with.apply("one.jar")::hasOtherPluginThan)
+                .containsExactly(false, false, true);
     }
 
     @Test
@@ -286,8 +355,11 @@ class BuildsTest {
         Repository.jar(file("classes"), "slow");
         String jar = "app/target/app-1.jar";
         outdated(jar);
+        here().current();
+        assertThat(repository.notes())
+                .anyMatch(note -> note.contains("did not write " + jar))
+                .anyMatch(note -> note.contains(jar + " is older than"));
         assertThat(List.of(
-                        here(),
                         builds(null, jar),
                         builds(null, "app/target"),
                         builds("cp classes app/target/app-2.jar", jar),
@@ -443,6 +515,145 @@ class BuildsTest {
 
         assertThat(ClassPath.of(file("old"), "old"))
                 .containsExactly(file("old/a.jar"), file("old/b.jar"), file("old/c.jar"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "release.jar, org/example/Other.class",
+        "target/dependency/release.jar, org/example/Other.class",
+        "release.jar, " + ClassPath.JMH,
+        "target/shaded.jar, " + Build.BENCHMARK_LIST
+    })
+    void aJarThatTheBuildDidNotWriteIsNamedEachTime(String older, String entry) throws Exception {
+        Repository.jar(file(older), "old");
+        try (ZipOutputStream jar = new ZipOutputStream(Files.newOutputStream(file("made.zip")))) {
+            jar.putNextEntry(new ZipEntry(entry));
+        }
+        Files.writeString(file("pom.xml"), "");
+        assertThat(Files.writeString(file("mvnw"), "cp made.zip new.jar")
+                        .toFile()
+                        .setExecutable(true))
+                .isTrue();
+        repository.commitAll("one");
+
+        for (Builds builds : List.of(here(), builds("./mvnw", null))) {
+            builds.baseline("HEAD");
+            builds.baseline("HEAD");
+            builds.current();
+        }
+        assertThat(repository.notes())
+                .filteredOn(note -> note.contains("did not write " + older))
+                .hasSize(6);
+    }
+
+    /** The project in bench/ may depend on lib/, and has a parent in base/. A fixture has the name of another dependency. */
+    @ParameterizedTest
+    @CsvSource({
+        "<artifactId>lib</artifactId>, '', 2",
+        "'', <artifactId>lib</artifactId>, 2",
+        "<artifactId>lib</artifactId>, <module>../lib</module>, 2",
+        "<artifactId>lib</artifactId><module>../lib</module>, '', 0",
+        "<artifactId>library</artifactId><artifactId>fixture</artifactId>, '', 0"
+    })
+    void aLibraryOfTheRepositoryThatIsNotBuiltIsNamedEachTime(String own, String inherited, int warnings)
+            throws Exception {
+        String parent = "<parent><artifactId>base</artifactId><relativePath>../base</relativePath></parent>";
+        Map<String, String> files = Map.of(
+                "base/pom.xml", "<artifactId>base</artifactId>" + inherited,
+                "lib/pom.xml", parent + "<artifactId>lib</artifactId>",
+                "lib/src/it/pom.xml", "<artifactId>fixture</artifactId>",
+                "bench/pom.xml", parent + "<artifactId>bench</artifactId>" + own,
+                "bench/mvnw", "mkdir -p target; cp ../bench.jar target");
+        for (String name : files.keySet()) {
+            Files.createDirectories(file(name).getParent());
+            Files.writeString(file(name), files.get(name));
+        }
+        assertThat(file("bench/mvnw").toFile().setExecutable(true)).isTrue();
+        repository.commit("one");
+        Builds builds = new Builds(repository.options(file("bench"), null, null), repository.machine());
+
+        builds.baseline("HEAD");
+        builds.baseline("HEAD");
+
+        assertThat(repository.notes())
+                .filteredOn(note -> note.startsWith("warning"))
+                .hasSize(warnings)
+                .allMatch(note -> note.contains("that it depends on (lib/pom.xml)"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1-SNAPSHOT, app, 1-SNAPSHOT, 1",
+        "1-SNAPSHOT, app, ${project.version}, 1",
+        "1-SNAPSHOT, lib, 2, 1",
+        "1, lib, ${project.version}, 1",
+        "1-SNAPSHOT, lib, 1-SNAPSHOT, 2",
+        "1-SNAPSHOT, lib, ${project.version}, 2",
+        "1, lib, ${lib}</version><lib>2-SNAPSHOT</lib><version>, 2"
+    })
+    void aCommitIsBuiltEachTimeIfItTakesASnapshot(String own, String artifact, String version, int built)
+            throws Exception {
+        String named = "<artifactId>%s</artifactId>\n<version>%s</version>";
+        Files.writeString(file("pom.xml"), named.formatted("app", own) + named.formatted(artifact, version));
+        repository.commit("one");
+
+        repository.builds().baseline("HEAD");
+        repository.builds().baseline("HEAD");
+
+        assertThat(repository.built()).isEqualTo(built);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', app must be a module of", "<module>app</module>, did not create a jar"})
+    void aProjectThatItsParentFolderDoesNotBuildIsNamed(String modules, String said) throws Exception {
+        twoModules(modules, "one");
+        Files.writeString(file("mvnw"), "#!/bin/sh");
+        Files.delete(file("bench.jar"));
+        repository.commitAll("two");
+        Builds builds = new Builds(repository.options(file("app"), null, null), repository.machine());
+
+        assertThatThrownBy(() -> builds.baseline("HEAD")).hasMessageContaining(said);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, p/A.class, 1", "true, p/A.class, 0", "false, module-info.class, 0"})
+    void versionsOfClassesThatJavaIgnoresAreNamed(boolean flag, String name, int warnings) throws Exception {
+        Repository.jar(
+                file("old.jar"),
+                "Multi-Release: " + flag + "\n",
+                "META-INF/MANIFEST.MF",
+                "META-INF/versions/21/" + name);
+
+        here().baseline("old.jar");
+
+        assertThat(repository.notes())
+                .filteredOn(note -> note.contains("never loads"))
+                .hasSize(warnings);
+    }
+
+    @Test
+    void aFileThatProgramsCollectFromEveryJarMakesAnotherBuild() throws Exception {
+        Repository.jar(file("a.jar"), "one", "META-INF/services/p.A");
+        List<String> checksums = new ArrayList<>();
+        for (String provider : List.of("two", "three")) {
+            try (ZipOutputStream jar = new ZipOutputStream(Files.newOutputStream(file("b.jar")))) {
+                jar.putNextEntry(new ZipEntry("META-INF/services/p.A"));
+                jar.write(provider.getBytes(StandardCharsets.UTF_8));
+            }
+            checksums.add(new BuildFiles(new Build("both", List.of(file("a.jar"), file("b.jar")))).checksum());
+        }
+
+        assertThat(checksums).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aCopyCanBeOnAClassPathWhateverItsName() throws Exception {
+        Repository.jar(file("2027-01-08T10:00.jar"), "one");
+
+        assertThat(here().baseline("2027-01-08T10:00.jar").build().orElseThrow().classPath())
+                .singleElement()
+                .asString()
+                .doesNotContain(":");
     }
 
     @Test
@@ -621,7 +832,7 @@ class BuildsTest {
                 .contains("second.jar");
         assertThat(notes).noneMatch(note -> note.contains("in place of"));
         assertThat(versions(builds.current())).containsExactly("app", "methods", "second");
-        assertThat(notes.getLast()).startsWith("warning: methods.jar is measured in place of first.jar");
+        assertThat(notes).anyMatch(note -> note.startsWith("warning: methods.jar is measured in place of first.jar"));
     }
 
     private static List<String> versions(Build build) throws IOException {

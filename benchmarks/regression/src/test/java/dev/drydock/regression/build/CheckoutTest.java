@@ -7,9 +7,12 @@ import dev.drydock.regression.Build;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -140,28 +143,137 @@ class CheckoutTest {
         assertThat(repository.git("status", "--porcelain")).isEmpty();
     }
 
-    @Test
-    void aSourceInASubmoduleIsASource() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"true", "false"})
+    void aSourceInASubmoduleIsASource(String active) throws Exception {
         Repository library = Repository.in(place.resolve("library"));
         Files.writeString(library.folder().resolve("Queue.java"), "fast");
         library.commit("one");
         repository.git("submodule", "--quiet", "add", library.folder().toString(), "lib");
         repository.git("config", "--file", ".gitmodules", "submodule.lib.ignore", "dirty");
+        repository.git("config", "submodule.lib.active", active);
         repository.commit("one");
         Path jar = Files.setLastModifiedTime(repository.folder().resolve("bench.jar"), FileTime.fromMillis(0));
         Checkout checkout = Checkout.around(repository.folder()).orElseThrow();
 
         for (String name : List.of("lib/Stack.java", "lib/Queue.java")) {
             Files.setLastModifiedTime(repository.folder().resolve("lib/Queue.java"), FileTime.fromMillis(0));
-            assertThat(checkout.hasChanges()).isFalse();
+            assertThat(checkout.changes().any()).isFalse();
             Path source = Files.writeString(repository.folder().resolve(name), "slower");
 
-            assertThat(checkout.hasChanges()).as(name).isTrue();
+            assertThat(checkout.changes().any()).as(name).isTrue();
             assertThat(Checkout.sourceNewerThan(jar)).contains(name);
             Files.delete(source);
         }
         repository.git("submodule", "--quiet", "deinit", "--force", "lib");
-        assertThat(checkout.hasChanges()).isFalse();
+        assertThat(checkout.changes().any()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--no-assume-unchanged", "--assume-unchanged", "--skip-worktree"})
+    void anEditIsBuiltHoweverItsFileIsMarked(String mark) throws Exception {
+        Repository library = Repository.in(place.resolve("library"));
+        library.commit("library");
+        repository.git("submodule", "--quiet", "add", library.folder().toString(), "lib");
+        Path text = Files.writeString(repository.folder().resolve("-Ä b.txt"), "text\r\n");
+        Path link = Files.createSymbolicLink(repository.folder().resolve("link"), Path.of("lib"));
+        repository.commit("one");
+        repository.git("config", "core.autocrlf", "input");
+        repository.git("update-index", mark, "--", "bench.jar", "-Ä b.txt", "link", "lib");
+        Build baseline = repository.builds().baseline("HEAD").build().orElseThrow();
+        Checkout checkout = Checkout.around(repository.folder()).orElseThrow();
+
+        for (Path file : List.of(text, link, repository.folder().resolve("lib/bench.jar"))) {
+            assertThat(repository.builds().current()).isEqualTo(baseline);
+            Path away = Files.move(file, place.resolve("away"));
+            assertThat(checkout.changes().any()).as("without %s", file).isTrue();
+            Files.createSymbolicLink(file, Path.of("other"));
+            assertThat(checkout.changes().any()).as("another %s", file).isTrue();
+            Files.move(away, file, StandardCopyOption.REPLACE_EXISTING);
+        }
+        Repository.jar(repository.folder().resolve("bench.jar"), "two");
+        Build current = repository.builds().current();
+        assertThat(version(current)).isEqualTo("two");
+        assertThat(current.name()).endsWith("+changes");
+    }
+
+    @Test
+    void aSparseCheckoutIsItsCommit() throws Exception {
+        Files.writeString(
+                Files.createDirectory(repository.folder().resolve("docs")).resolve("a.txt"), "text");
+        repository.commit("one");
+        repository.git("sparse-checkout", "set", "--cone", "src");
+
+        assertThat(repository.folder().resolve("docs")).doesNotExist();
+        assertThat(Checkout.around(repository.folder()).orElseThrow().changes().any())
+                .isFalse();
+
+        repository.builds().baseline("HEAD");
+        repository.git("sparse-checkout", "disable");
+        repository.builds().baseline("HEAD");
+        assertThat(repository.built()).as("once for each set of files").isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--shallow-submodules", "--filter=blob:none --also-filter-submodules"})
+    void aSubmoduleThatLacksAnOlderCommitsFilesSaysHowToGetThem(String options) throws Exception {
+        Repository library = Repository.in(place.resolve("library"));
+        library.commit("library one");
+        repository.git("submodule", "--quiet", "add", "file://" + library.folder(), "lib");
+        String first = repository.commit("one");
+        library.commit("library two");
+        repository.git("submodule", "--quiet", "update", "--remote");
+        repository.commitAll("newer submodule");
+        library.git("config", "uploadpack.allowFilter", "true");
+        repository.git("config", "uploadpack.allowFilter", "true");
+        Repository.run(
+                place,
+                Stream.concat(
+                                Stream.of(("clone --quiet --recurse-submodules " + options).split(" ", -1)),
+                                Stream.of("file://" + repository.folder(), "clone"))
+                        .toArray(String[]::new));
+        Repository user = new Repository(place.resolve("clone"), place.resolve("kept"), repository.notes());
+        Builds builds =
+                new Builds(user.options(Repository.BUILD.replace("bench.jar", "lib/bench.jar")), user.machine());
+
+        assertThatThrownBy(() -> builds.baseline("HEAD~1"))
+                .hasMessageEndingWith("check out " + first.substring(0, 7)
+                        + " once and run git submodule update --init --recursive.");
+        for (String commit : List.of(first, "-")) {
+            user.git("checkout", "--quiet", commit);
+            user.git("submodule", "--quiet", "update", "--init", "--recursive");
+        }
+        assertThat(version(builds.baseline("HEAD~1").build().orElseThrow())).isEqualTo("library one");
+    }
+
+    /** The build uses the submodule if it is there. */
+    @ParameterizedTest
+    @ValueSource(strings = {"clone", "worktree"})
+    void aBaselineHasTheSubmodulesThatTheCheckoutHas(String kind) throws Exception {
+        Repository library = Repository.in(place.resolve("library"));
+        library.commit("library");
+        repository.git("submodule", "--quiet", "add", library.folder().toString(), "lib");
+        repository.commit("own");
+        Path clone = place.resolve("clone");
+        Repository.run(place, "clone", "--quiet", repository.folder().toString(), clone.toString());
+        Repository.run(clone, "worktree", "add", "--quiet", "--detach", "../worktree");
+        Repository user = new Repository(place.resolve(kind), place.resolve("kept"), repository.notes());
+        String build = Repository.BUILD + "; test ! -f lib/bench.jar || cp lib/bench.jar target/benchmarks.jar";
+        Callable<String> first = () -> version(new Builds(user.options(build), user.machine())
+                .baseline(repository.git("rev-parse", "HEAD").strip())
+                .build()
+                .orElseThrow());
+
+        assertThat(first.call()).isEqualTo("own");
+        assertThat(user.notes()).noneMatch(note -> note.contains("never fetched"));
+        user.git("rm", "--quiet", "lib");
+        assertThat(first.call()).isEqualTo("own");
+        assertThat(user.notes()).anyMatch(note -> note.contains("without submodules that were never fetched (lib)"));
+        user.git("reset", "--quiet", "--hard");
+        user.git("submodule", "--quiet", "update", "--init");
+        assertThat(first.call()).isEqualTo("library");
+        user.git("submodule", "--quiet", "deinit", "lib");
+        assertThat(first.call()).isEqualTo("own");
     }
 
     @Test
@@ -221,10 +333,17 @@ class CheckoutTest {
 
         Files.writeString(folder.resolve("output.txt"), "Building ...");
         assertThat(repository.builds().current().name()).isEqualTo(baseline.name());
+
+        repository.commitAll("with results");
+        for (String name : List.of("history.jsonl", "results.html", "counts.json")) {
+            Files.writeString(folder.resolve(name), Files.readString(folder.resolve(name)) + "\n");
+        }
+        assertThat(repository.builds().current().name()).doesNotContain("+changes");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"src/table.csv", "resources/table.csv", "table.csv"})
+    @ValueSource(
+            strings = {"src/table.csv", "resources/table.csv", "table.csv", ".mvn/extensions.xml", ".m2/settings.xml"})
     void aNewFileChangesTheBuildOrIsNamed(String name) throws Exception {
         repository.commit("one");
         repository.builds().current();
@@ -248,7 +367,8 @@ class CheckoutTest {
         boolean renamed = repository.builds().current().name().endsWith("+changes");
         assertThat(repository.notes())
                 .filteredOn(note -> note.contains("untracked files (" + name + ")"))
-                .hasSize(renamed ? 0 : 1);
+                .hasSize(1);
+        assertThat(renamed).isEqualTo(name.startsWith("src/") || name.startsWith(".mvn/"));
     }
 
     @ParameterizedTest

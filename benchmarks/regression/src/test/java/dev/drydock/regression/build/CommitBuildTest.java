@@ -58,7 +58,7 @@ class CommitBuildTest {
         try (Locks.Held running = locks.tryTake("left-0").orElseThrow();
                 Locks.Held own = locks.tryTake("left-1").orElseThrow()) {
             assertThat(own.file()).isNotEqualTo(running.file());
-            checkouts.with("left-1", checkout, first, (top, pid) -> top);
+            checkouts.with("left-1", checkout, Extent.of(checkout.top()), first, (top, pid) -> top);
         }
 
         assertThat(worktrees.toFile().list()).contains("left-0").allMatch(name -> locks.isShared(name, "left-0"));

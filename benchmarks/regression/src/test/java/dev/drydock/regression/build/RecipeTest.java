@@ -46,10 +46,19 @@ class RecipeTest {
         assertThat(usual.withProcessors(project, () -> 25)).isEqualTo(usual);
 
         Files.writeString(with("maven/jmh").resolve("pom.xml"), "<artifactId>jmh-generator-annprocess</artifactId>");
+        assertThat(usual.withProcessors(project, () -> 25))
+                .as("it is no module")
+                .isEqualTo(usual);
+
+        Files.writeString(project.resolve("pom.xml"), "<module>a/b/c</module>");
+        Files.writeString(
+                with("maven/a/b/c").resolve("pom.xml"),
+                "<parent><relativePath>../../../pom.xml</relativePath></parent><module>../../../jmh</module>");
+        Files.writeString(with("maven/.cache/clone").resolve("pom.xml"), "<proc>none</proc>");
         assertThat(usual.withProcessors(project, () -> 25).command()).contains("-proc:full", usual.command());
         assertThat(usual.withProcessors(project, () -> 22)).isEqualTo(usual);
 
-        Files.writeString(project.resolve("pom.xml"), "<annotationProcessorPaths/>");
+        Files.writeString(project.resolve("pom.xml"), "<module>jmh</module><annotationProcessorPaths/>");
         assertThat(usual.withProcessors(project, () -> 25)).isEqualTo(usual);
     }
 

@@ -12,8 +12,10 @@ import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.ComparedBenchmark.Count;
 import dev.drydock.regression.history.ResultFile;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,7 +51,7 @@ class SavedBaselineTest {
         ResultFile file = ResultFile.of(repository.folder().resolve("saved.jsonl"));
         for (String name : benchmarks) {
             file.add(new ComparedBenchmark(
-                    new Benchmark(name, "avgt", new TreeMap<>()),
+                    new Benchmark(name, name.endsWith(".yaml") ? Benchmark.SCENARIO : "avgt", new TreeMap<>()),
                     BuildVerdict.NO_DIFFERENCE,
                     Optional.empty(),
                     Optional.empty(),
@@ -79,6 +81,22 @@ class SavedBaselineTest {
 
     private Baseline named() {
         return repository.builds().baseline("saved.jsonl");
+    }
+
+    @Test
+    void aManifestMakesAnotherBuildOnlyIfItChoosesOtherClasses() throws Exception {
+        List<String> checksums = new ArrayList<>();
+        for (String line : List.of("Build-Time: 1", "Build-Time: 2", "Multi-Release: true")) {
+            Path jar = repository.folder().resolve("made.jar");
+            try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(jar))) {
+                out.putNextEntry(new ZipEntry("META-INF/MANIFEST.MF"));
+                out.write((line + "\n").getBytes(StandardCharsets.UTF_8));
+                out.putNextEntry(new ZipEntry("META-INF/versions/21/A.class"));
+            }
+            checksums.add(new BuildFiles(new Build("made", List.of(jar))).checksum());
+        }
+
+        assertThat(checksums.get(1)).isEqualTo(checksums.get(0)).isNotEqualTo(checksums.get(2));
     }
 
     @Test
@@ -296,6 +314,15 @@ class SavedBaselineTest {
     }
 
     @Test
+    void aScenarioHasOneLastResultHoweverItsPathWasTyped() throws Exception {
+        save("p.jar@00000001", 1, "s.yaml");
+        save("p.jar@00000002", 2, "./s.yaml");
+        save("p.jar@00000003", 3, "s.yaml");
+
+        assertThat(saved().saved()).map(ComparedBenchmark::newBuild).containsExactly("p.jar@00000003");
+    }
+
+    @Test
     void jarsThatShareAFileEachHaveTheirOwnBaseline() throws Exception {
         Build current = repository.builds().current();
         save("0000001", 1, "A.m");
@@ -306,6 +333,7 @@ class SavedBaselineTest {
         save("0000003", 1, "A.m");
         save(current, 2, "B.m");
         assertThat(baselineOfB(current)).isEqualTo("0000002");
+        assertThat(repository.notes()).anyMatch(note -> note.startsWith("The baseline is 0000002, because 0000003"));
     }
 
     private String baselineOfB(Build current) throws Exception {

@@ -104,6 +104,16 @@ class AcceptedCountsTest {
     }
 
     @Test
+    void aRunThatAcceptsNothingCreatesNoFile() throws IOException {
+        CountFinding failed =
+                new CountFinding.Broken(counted("A.a", "", Map.of(), 1).benchmark(), "");
+
+        new AcceptedCounts(0, List.of()).accept(folder.resolve("counts.json"), List.of(failed), 25);
+
+        assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
     void runsThatAcceptAtTheSameTimeKeepEachOthersCounts() {
         Path file = folder.resolve("counts.json");
 

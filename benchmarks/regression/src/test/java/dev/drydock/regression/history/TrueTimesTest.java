@@ -1,6 +1,7 @@
 package dev.drydock.regression.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import dev.drydock.regression.history.Doubt.Reason;
 import dev.drydock.stats.Steps.Step;
@@ -16,6 +17,7 @@ import java.util.Locale;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.IntToDoubleFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -343,6 +345,68 @@ class TrueTimesTest {
         }
     }
 
+    /** Six commits add 5.5 %. Further results branch off anywhere, before or after those of the chain. */
+    @Test
+    void noBranchHidesSmallChanges() throws IOException {
+        for (int seed = 0; seed < HISTORIES; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            lines.clear();
+            for (int build = 1; build <= 11; build++) {
+                add("c" + (build - 1), "c" + build, build > 5 ? 0.009 : 0, 0.002, 6, USUAL);
+            }
+            int fork = random.nextInt(1, 12);
+            int length = random.nextInt(9);
+            for (int build = 1; build <= length; build++) {
+                add(build == 1 ? "c" + fork : "fix" + (build - 1), "fix" + build, 0, 0.002, 6, USUAL);
+            }
+            if (length == 0 && fork < 10) {
+                add("c" + fork, "c11", Math.pow(1.009, 11 - Math.max(5, fork)) - 1, 0.002, 6, USUAL);
+            }
+
+            assertThat(curve().doubts()).as("seed %d", seed).map(Doubt::reason).contains(Reason.CREEP);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0.005", "0.01", "0.02", "0.03"})
+    void smallChangesAddUpWhateverMarginTheyWereSavedWith(String margin) throws IOException {
+        for (int build = 1; build <= 30; build++) {
+            add("c" + (build - 1), "c" + build, build % 24 == 1 ? 0.025 : 0, 0.002, 6, USUAL);
+        }
+        lines.replaceAll(line -> line.replace("\"margin\":0.03", "\"margin\":" + margin));
+        if (!margin.equals("0.03")) {
+            lines.replaceAll(line -> line.replace("no difference\",\"change\":0.025", "slower\",\"change\":0.025"));
+        }
+
+        assertThat(curve().doubts()).map(Doubt::reason).contains(Reason.CREEP);
+    }
+
+    /** Each commit is compared with the same ancestors, so several comparisons span each change of 2 %. */
+    @ParameterizedTest
+    @ValueSource(strings = {"1", "2", "5", "1 2", "1 3 5"})
+    void aSmallChangeCountsOnceHoweverManyComparisonsSpanIt(String distances) throws IOException {
+        for (List<Integer> slower : List.of(List.of(20), List.of(12, 20, 28))) {
+            IntToDoubleFunction level = build -> Math.pow(
+                    1.02, (double) slower.stream().filter(at -> at <= build).count());
+            lines.clear();
+            for (int build = 1; build <= 40; build++) {
+                for (String distance : distances.split(" ", -1)) {
+                    int old = Math.max(0, build - Integer.parseInt(distance));
+                    add(
+                            "c" + old,
+                            "c" + build,
+                            level.applyAsDouble(build) / level.applyAsDouble(old) - 1,
+                            0.002,
+                            6,
+                            USUAL);
+                }
+            }
+
+            assertThat(curve().doubts().stream().anyMatch(doubt -> doubt.reason() == Reason.CREEP))
+                    .isEqualTo(slower.size() > 1);
+        }
+    }
+
     /** The estimate of an unclear result may be anywhere, also at 0. */
     @ParameterizedTest
     @ValueSource(doubles = {-0.1, -0.02, 0, 0.02, 0.1})
@@ -461,6 +525,115 @@ class TrueTimesTest {
         }
     }
 
+    /**
+     * Any result may be measured late, and the line of one that is first measured so is moved to its place. A benchmark may stop.
+     * Whatever else disagrees, each benchmark is right or marked, and it is not marked if nothing depends on the order.
+     */
+    @Test
+    void movedLinesAndLateJobsGiveTheRightStepOrAMark() throws IOException {
+        for (int seed = 0; seed < HISTORIES; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            int slower = seed % 4 == 0 ? 99 : 9;
+            int moved = seed % 2 == 0 ? 0 : random.nextInt(7, 12);
+            int stops = random.nextInt(16, 30);
+            SortedMap<Integer, String> placed = new TreeMap<>();
+            for (int build = 1; build <= 20; build++) {
+                int late = build == moved || build >= stops ? -1 : random.nextInt(12);
+                for (int job = build < stops ? 0 : 1; job < 2; job++) {
+                    int place = 1000 * (build + (job == late ? random.nextInt(1, 9) : 0)) + 2 * build + job;
+                    Instant at = Instant.ofEpochSecond(build == moved ? 99_000 + job : place);
+                    addDoublingAt(slower, 0, build);
+                    placed.put(
+                            place,
+                            lines.removeLast()
+                                    .replace("A.a", job == 0 ? "A.a" : "B.b")
+                                    .replace("{\"benchmark", "{\"at\":\"" + at + "\",\"benchmark"));
+                }
+            }
+            lines.clear();
+            lines.addAll(placed.values());
+            List<BenchmarkHistory> all = history(MARGIN).benchmarks();
+            List<String> right = slower == 9 ? List.of("c9") : List.of();
+            assertThat(all)
+                    .as("seed %d", seed)
+                    .allMatch(own -> own.hasTooFew()
+                            || own.curves().stream()
+                                    .allMatch(curve -> blamed(curve).toList().equals(right)));
+            assertThat(all.getFirst().hasTooFew() || stops > 20)
+                    .as("seed %d", seed)
+                    .isTrue();
+            assertThat(all.getLast().hasTooFew() && right.isEmpty())
+                    .as("seed %d", seed)
+                    .isFalse();
+        }
+    }
+
+    /** The history's margin is wider than that of the results, so that only some of their changes are steps. */
+    @Test
+    void aFirmStepHasTheSizeThatItsBuildWasMeasuredWith() throws IOException {
+        for (int seed = 0; seed < HISTORIES; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            double[] changes = random.doubles(25, -0.1, 0.2)
+                    .map(size -> random.nextInt(8) == 0 ? size : 0)
+                    .toArray();
+            lines.clear();
+            double level = 1;
+            for (int build = 1; build < changes.length; build++) {
+                boolean chain = seed % 2 == 0;
+                level = (chain ? 1 : level) * (1 + changes[build]);
+                add(chain ? "c" + (build - 1) : "v1", "c" + build, level - 1, 0.005, 6, USUAL);
+            }
+            Curve curve = history(0.1).curves().getFirst();
+            assertThat(curve.steps())
+                    .as("seed %d", seed)
+                    .allMatch(step ->
+                            curve.unsettled() || Math.abs(step.change() - changes[step.at() + 1]) < 1.2 * MARGIN);
+        }
+    }
+
+    /** All commits are compared with any one of them, which may be a later one. */
+    @Test
+    void noBaselineMakesAStepInSilence() throws IOException {
+        for (int baseline = 0; baseline <= 20; baseline++) {
+            lines.clear();
+            for (int build = 1; build <= 20; build++) {
+                addDoublingAt(9, baseline, build);
+            }
+            assertThat(curves())
+                    .as("c%d", baseline)
+                    .allMatch(
+                            curve -> curve.unsettled() || blamed(curve).toList().equals(List.of("c9")));
+        }
+    }
+
+    /** Each run has a new jar or an earlier one, and measures some of the benchmarks. */
+    @Test
+    void otherBenchmarksTakeNoStepInSilenceFromOneWhoseJarsReturn() throws IOException {
+        for (int seed = 0; seed < HISTORIES; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            boolean always = seed % 2 == 0;
+            lines.clear();
+            for (int run = 1, newest = 0; run <= 16; run++) {
+                boolean returns = run > 2 && random.nextInt(4) == 0;
+                int jar = returns ? newest - random.nextInt(2) : ++newest;
+                int first = random.nextInt(3) == 0 ? 4 : random.nextInt(2);
+                int until = always || run == 1 || random.nextInt(4) > 0 ? 5 : 4;
+                for (int job = first; job < until; job++) {
+                    String bytes = "\"bytes\":{\"old\":9,\"new\":%d0}".formatted(jar);
+                    add("v1", "a.jar@%08d".formatted(jar), 0, 0.01, 6, bytes);
+                    lines.add(lines.removeLast().replace("A.a", "A.a" + job));
+                }
+            }
+            BenchmarkHistory together = history(MARGIN).benchmarks().getLast();
+            lines.removeIf(line -> !line.contains("A.a4"));
+            if (always || !together.hasTooFew()) {
+                assertThat(blamed(together.curves().getLast()))
+                        .as("seed %d", seed)
+                        .containsExactlyElementsOf(blamed(curves().getLast()).toList());
+            }
+        }
+    }
+
     /** Either benchmark may have missed the jar's first run. */
     @ParameterizedTest
     @ValueSource(strings = {"A.a", "B.b", "none"})
@@ -514,6 +687,220 @@ class TrueTimesTest {
         }
 
         assertThat(blamed(curve())).containsExactly("a.jar@00000009");
+    }
+
+    @Test
+    void neitherAJarsNameNorADotInAPathSplitsACurve() throws IOException {
+        for (int jar = 1; jar <= 18; jar++) {
+            add("old.jar@%08d".formatted(jar - 1), "new.jar@%08d".formatted(jar), jar == 9 ? 0.3 : 0, 0.01, 6, USUAL);
+            lines.add(lines.removeLast().replace("A.a", (jar < 9 ? "s.yaml" : "./s.yaml") + "\",\"mode\":\"run"));
+        }
+
+        assertThat(blamed(curve())).containsExactly("new.jar@00000009");
+        assertThat(curve().doubts()).isEmpty();
+    }
+
+    /** A later jar has the bytes of the baseline, or of the first build. */
+    @ParameterizedTest
+    @CsvSource({"v1.jar@00000000", "new.jar@00000000", "c11@00000000+changes", "c11@00000001+changes"})
+    void aRevertHasItsOwnNameAndMovesNoBaseline(String revert) throws IOException {
+        for (int build = 1; build <= 20; build++) {
+            String name = build == 11 ? revert : "c%d@%08d+changes".formatted(build, build);
+            add("v1.jar@00000000", name, build > 1 && build < 11 ? -0.05 : 0, 0.025, 6, USUAL);
+        }
+
+        assertThat(blamed(curve())).containsExactly(revert);
+        assertThat(curve().points().getLast().value()).isEqualTo(1);
+    }
+
+    /** The chain's change comes too early for a step. */
+    @ParameterizedTest
+    @CsvSource({"0.011, 0.01", "0.04, 0.1", "0.04, 0.01"})
+    void noComparisonOfABuildWithItselfRemovesAMark(double noise, double reach) throws IOException {
+        for (int own = 0; own < 20; own++) {
+            lines.clear();
+            for (int build = 1; build <= 20; build++) {
+                if (build == own + 1) {
+                    add("c" + own, "c" + own, noise, reach, 6, USUAL);
+                }
+                add("c" + (build - 1), "c" + build, build == 1 ? 0.04 : 0, 0.005, 6, USUAL);
+            }
+            assertThat(named(curve())).as("c%d", own).contains("c1");
+            lines.replaceAll(line -> line.replaceAll("\"(old|new)\":\"c(\\d)\"", "\"$1\":\"c0$2\"")
+                    .replaceAll("\"(old|new)\":\"c(\\d\\d)\"", "\"$1\":\"$1.jar@000000$2\""));
+            assertThat(named(curve())).as("jar %d", own).contains("new.jar@00000001");
+        }
+    }
+
+    /** A release has a stray result, and later becomes the baseline. Its own job compares it with itself, sooner or later. */
+    @Test
+    void aMeasuredBuildThatIsComparedWithItselfChangesNoTime() throws IOException {
+        for (int seed = 0; seed < HISTORIES; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            int release = random.nextInt(2, 10);
+            int used = release + random.nextInt(1, 8);
+            lines.clear();
+            for (int build = 1; build <= 22; build++) {
+                double change = build == release ? random.nextDouble(-0.1, 0.1) : 0;
+                add(build < used ? "v1" : "c" + release, "c" + build, change, 0.005, 6, USUAL);
+            }
+            Curve without = curve();
+            add("c" + release, "c" + release, random.nextDouble(-0.02, 0.02), 0.005, 6, USUAL);
+            lines.add(random.nextInt(release - 1, 22), lines.removeLast());
+
+            assertThat(curve()).as("seed %d", seed).isEqualTo(without);
+        }
+    }
+
+    /** Each commit is compared with its parent, and some with a release too, in any order. The slowdown is just below the margin in the chain. */
+    @Test
+    void aChainErasesNothingThatResultsAgainstAReleaseProve() throws IOException {
+        for (int seed = 0; seed < HISTORIES; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            int slower = random.nextInt(12, 25);
+            int every = random.nextInt(1, 9);
+            List<String> shuffled = new ArrayList<>();
+            lines.clear();
+            for (int build = 1; build <= 45; build++) {
+                add("c" + (build - 1), "c" + build, build == slower ? 0.027 : 0, 0.002, 6, USUAL);
+                shuffled.add(lines.getLast());
+                if (build % every == 0) {
+                    add("c0", "c" + build, build >= slower ? 0.04 : 0, 0.01, 6, USUAL);
+                    shuffled.add(shuffled.size() - random.nextInt(2), lines.getLast());
+                }
+            }
+            Curve curve = curve();
+            assertThat(curve.unsettled() || blamed(curve).toList().equals(List.of("c" + slower)))
+                    .as("seed %d", seed)
+                    .isTrue();
+
+            lines.clear();
+            lines.addAll(shuffled);
+            assertThat(curve()).as("seed %d", seed).isEqualTo(curve);
+        }
+    }
+
+    /** The chain leaves the release's level and comes back near it, so that some comparisons with the release show no difference. */
+    @Test
+    void resultsAgainstAReleaseThatAgreeWithAChainChangeNoStep() throws IOException {
+        for (int seed = 0; seed < HISTORIES; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            double away = random.nextDouble(1.07, 1.12);
+            double near = random.nextDouble(0.976, 1.024);
+            double slower = near * random.nextDouble(1.04, 1.1);
+            int every = random.nextInt(1, 12);
+            List<Double> levels = new ArrayList<>(Collections.nCopies(8, 1.0));
+            Stream.of(away, near, slower)
+                    .forEach(level -> levels.addAll(Collections.nCopies(random.nextInt(7, 30), level)));
+            lines.clear();
+            for (int build = 1; build < levels.size(); build++) {
+                add("c" + (build - 1), "c" + build, levels.get(build) / levels.get(build - 1) - 1, 0.01, 6, USUAL);
+                if (build % every == 0) {
+                    add("c0", "c" + build, levels.get(build) - 1, 0.005, 6, USUAL);
+                }
+            }
+
+            Curve curve = curve();
+            assertThat(blamed(curve))
+                    .as("seed %d", seed)
+                    .containsExactly("c8", "c" + levels.indexOf(near), "c" + levels.indexOf(slower));
+            assertThat(curve.steps().getLast().change()).as("seed %d", seed).isCloseTo(slower / near - 1, within(1e-4));
+        }
+    }
+
+    /** All builds are a little slower or faster than the release. A chain moves to that release, or runs beside it. */
+    @Test
+    void anOffsetFromAReleaseNeitherAddsUpNorResizesAFirmStep() throws IOException {
+        for (int seed = 0; seed < HISTORIES; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            double offset = random.nextDouble(0.976, 1.024);
+            int slower = random.nextInt(8, 25);
+            int moves = random.nextInt(2, 30);
+            boolean both = random.nextBoolean();
+            lines.clear();
+            for (int build = 1; build <= 30; build++) {
+                if (build > 1 && (both || build < moves)) {
+                    add("c" + (build - 1), "c" + build, build == slower ? 0.06 : 0, 0.005, 6, USUAL);
+                }
+                if (build == 1 || both || build >= moves) {
+                    add("c0", "c" + build, offset * (build < slower ? 1 : 1.06) - 1, 0.005, 6, USUAL);
+                }
+            }
+
+            Curve curve = curve();
+            assertThat(curve.doubts()).as("seed %d", seed).map(Doubt::reason).doesNotContain(Reason.CREEP);
+            // Where the chain ends, its lost offset and the slowdown are one change.
+            if (!curve.unsettled() && (both || moves != slower)) {
+                assertThat(blamed(curve)).as("seed %d", seed).containsExactly("c" + slower);
+                assertThat(curve.steps().getFirst().change())
+                        .as("seed %d", seed)
+                        .isCloseTo(0.06, within(0.016));
+            }
+        }
+    }
+
+    /**
+     * Nothing changes, but one result strays. Up to three builds after it are compared with their parents, and any of these becomes the
+     * baseline. A vague result on either side of them may stray too.
+     */
+    @Test
+    void noStrayResultMakesAFirmStepThroughALaterBaseline() throws IOException {
+        for (int seed = 0; seed < 3 * HISTORIES; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            int stray = random.nextInt(2, 10);
+            int chained = stray + random.nextInt(4);
+            int release = random.nextInt(stray, chained + 1);
+            int used = chained + random.nextInt(2, 8);
+            int vague = List.of(0, stray > 2 ? stray - 1 : 0, used > chained + 2 ? chained + 1 : 0)
+                    .get(seed % 3);
+            lines.clear();
+            for (int build = 1; build <= 28; build++) {
+                int old = build >= used ? release : build > stray && build <= chained ? build - 1 : 0;
+                double change = build == stray || build == vague ? (seed % 2 == 0 ? 0.06 : -0.06) : 0;
+                add(
+                        "c" + old,
+                        "c" + build,
+                        change,
+                        build == vague ? 0.3 : 0.005,
+                        build == vague && seed % 5 == 0 ? 1 : 6,
+                        USUAL);
+            }
+            Curve curve = curve();
+            assertThat(curve.steps().isEmpty() || curve.unsettled())
+                    .as("seed %d", seed)
+                    .isTrue();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"v1, 0", "v1, 1", "v1.jar@00000000, 0", "v1.jar@00000000, 1"})
+    void aBaselineThatIsLaterComparedWithItselfIsNoFirmRevert(String baseline, int offset) throws IOException {
+        for (int build = 1; build <= 12; build++) {
+            String bytes = "\"bytes\":{\"old\":100,\"new\":%d}".formatted(build % 5 == offset ? 100 : 200);
+            add(baseline, build % 5 == offset ? baseline : "c" + build, 0, 0.01, 6, bytes);
+        }
+
+        Curve bytes = curves().getLast();
+        assertThat(named(bytes).anyMatch(baseline::equals))
+                .isEqualTo(blamed(bytes).anyMatch(baseline::equals));
+    }
+
+    @Test
+    void aBaselineIsTheSameUnderEveryName() throws IOException {
+        for (int build = 1; build <= 18; build++) {
+            add((build < 9 ? "" : "../") + "v1.jar@00000000", "c" + build, build < 9 ? 0 : 0.2, 0.01, 6, USUAL);
+        }
+
+        assertThat(blamed(curve())).containsExactly("c9");
+    }
+
+    @Test
+    void aJobDoesNotLackTheJarsOfAnother() throws IOException {
+        for (int jar = 2; jar < 26; jar++) {
+            add("v1", "a.jar@%08d".formatted(jar), 0, 0.01, 6, USUAL.replace("25", jar % 2 == 0 ? "21" : "25"));
+        }
+
+        assertThat(curves()).hasSize(2).noneMatch(Curve::unsettled);
     }
 
     @Test
@@ -577,9 +964,12 @@ class TrueTimesTest {
                 environment));
     }
 
+    private ResultHistory history(double margin) throws IOException {
+        return ResultHistory.read(Files.write(folder.resolve("results.jsonl"), lines), margin, _ -> true);
+    }
+
     private List<Curve> curves() throws IOException {
-        return ResultHistory.read(Files.write(folder.resolve("results.jsonl"), lines), MARGIN, _ -> true)
-                .curves();
+        return history(MARGIN).curves();
     }
 
     private Curve curve() throws IOException {

@@ -13,6 +13,7 @@ class ExcerptTest {
                 "# Warmup Iteration   1: 12.345 ±(99.9%) 1.2 ops/ms",
                 "# Warmup Iteration   2: connecting to the database",
                 "Iteration   1: 0.014 ms/op",
+                "Iteration   2: ≈ 10⁻⁶ s/op",
                 "<failure>",
                 "",
                 "java.lang.IllegalStateException: boom",

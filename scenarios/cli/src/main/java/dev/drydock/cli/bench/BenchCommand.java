@@ -113,7 +113,7 @@ public final class BenchCommand implements Callable<Integer> {
             paramLabel = "BASELINE",
             completionCandidates = Names.OnlyFiles.class,
             description = "Baseline to compare against: a jar, a commit, a branch, or a file written by --save."
-                    + " The ten most recent builds are cached in ~/.cache/drydock.")
+                    + " The ten most recent commits are cached in ~/.cache/drydock.")
     private String against;
 
     @Option(
@@ -146,7 +146,7 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--peers",
             description = "Benchmark Drydock against similar projects. Requires a Drydock checkout. Use PATTERN to"
-                    + " select projects.")
+                    + " select tables by title or project.")
     private boolean peers;
 
     @Mixin
@@ -264,8 +264,10 @@ public final class BenchCommand implements Callable<Integer> {
                 .filter(COMPARING::contains)
                 .toList();
         if (!needless.isEmpty()) {
-            throw new InputException(needless.getFirst()
-                    + " only applies to comparisons: name the older build with --against," + " or remove it");
+            String why = counts == null && !peers
+                    ? " only applies to comparisons: name the older build with --against, or remove it"
+                    : " does not apply to " + (peers ? "--peers" : "--counts") + ": remove it";
+            throw new InputException(needless.getFirst() + why);
         }
     }
 

@@ -51,11 +51,8 @@ final class BenchCounts {
 
     private static final String[] FIXED = {"f", "wi", "w", "i", "r"};
 
-    /** Flags for lists, for JMH's own results and for further warm-ups. */
-    private static final String[] WITHOUT_EFFECT = {"l", "lp", "lprof", "lrf", "rf", "rff", "wf", "wmb"};
-
     private static final String[] NOT_PASSED =
-            Stream.of(FIXED, WITHOUT_EFFECT).flatMap(Stream::of).toArray(String[]::new);
+            Stream.concat(Stream.of(FIXED), BenchFlags.OF_PLAIN_RUNS.stream()).toArray(String[]::new);
 
     /** Flags that apply to scenarios, or have a warning of their own. */
     private static final List<String> WITHOUT_METHODS = Stream.concat(
@@ -136,7 +133,7 @@ final class BenchCounts {
         Stream.concat(Stream.of(FIXED), selection.isWholeFile() ? Stream.of("p") : Stream.empty())
                 .filter(flags::has)
                 .forEach(flag -> text.note("warning: --counts overrides -" + flag));
-        Stream.of(WITHOUT_EFFECT)
+        BenchFlags.OF_PLAIN_RUNS.stream()
                 .filter(flags::has)
                 .forEach(flag -> text.note("warning: -" + flag + " has no effect with --counts"));
         if (flags.has("e") && selection.isWholeFile() && accepted.all().stream().anyMatch(Counted::isScenario)) {
@@ -149,6 +146,9 @@ final class BenchCounts {
         conflicting.forEach(name -> text.note("warning: " + file + " has conflicting lines for " + name
                 + ", and only the first counts; --accept removes the others"));
         List<MeasuredScenario> scenarios = scenarios();
+        if (scenarios.isEmpty() && !scenario.plugins().isEmpty()) {
+            text.note("warning: --plugin has no effect, because no scenario is measured");
+        }
         if (accepted.all().isEmpty() && !accept && flags.patterns().isEmpty()) {
             text.note("warning: " + file + " has no counts, so every benchmark is measured, and is new");
         }
@@ -320,6 +320,7 @@ final class BenchCounts {
             for (Benchmark benchmark : race.benchmarks()) {
                 add(check.check(benchmark, race::round));
             }
+            race.notes().forEach(text::note);
         }
     }
 }

@@ -34,6 +34,9 @@ final class BenchFlags {
         TIME
     }
 
+    /** Flags for lists, for JMH's own results and for further warm-ups, which only a plain run of JMH uses. */
+    static final List<String> OF_PLAIN_RUNS = List.of("l", "lp", "lprof", "lrf", "rf", "rff", "wf", "wmb");
+
     private static final Map<String, Value> KNOWN = known();
 
     private final List<String> words = new ArrayList<>();

@@ -38,7 +38,7 @@ record BenchHistory(Path file, List<String> patterns, double margin, boolean jso
         PrintWriter err = command.getErr();
         ResultHistory history = read();
         history.warning().map(Visible::of).ifPresent(sentence -> err.println("warning: " + sentence));
-        if (history.curves().isEmpty() && history.results() > 0) {
+        if (history.curves().isEmpty() && !history.unmeasured().isEmpty()) {
             throw new InputException(Visible.of("a history needs results with times or counts, but those in " + file
                     + " have none: save a comparison of two builds"));
         }
@@ -58,7 +58,10 @@ record BenchHistory(Path file, List<String> patterns, double margin, boolean jso
                     .filter(own ->
                             own.hasTooFew() || !BenchHistoryWords.doubts(own).isEmpty())
                     .forEach(own -> {
-                        err.println("warning: " + curves.label(own) + " has too few results to show every step");
+                        err.println("warning: " + curves.label(own)
+                                + (own.hasTooFew()
+                                        ? " has too few results to show every step"
+                                        : " is partly not checked"));
                         BenchHistoryWords.doubts(own).forEach(doubt -> err.println("    " + doubt));
                     });
         } else {
@@ -82,14 +85,19 @@ record BenchHistory(Path file, List<String> patterns, double margin, boolean jso
                 history.unmeasured().stream()
                         .map(each -> labels.of(each) + " was not checked, because its results have no times or counts"),
                 patterns.stream()
-                        .filter(pattern ->
-                                all.stream().map(Benchmark::name).noneMatch(BenchPatterns.any(List.of(pattern))))
+                        .filter(pattern -> all.stream().map(Benchmark::name).noneMatch(selectedBy(List.of(pattern))))
                         .map(pattern -> "no benchmark has a name that matches " + pattern));
+    }
+
+    /** A word is a regular expression, or a scenario. */
+    private static Predicate<String> selectedBy(List<String> words) {
+        List<String> names = words.stream().map(ScenarioBenchmarks::savedName).toList();
+        return BenchPatterns.any(words).or(name -> names.contains(Benchmark.plain(name)));
     }
 
     private ResultHistory read() {
         try {
-            Predicate<String> wanted = BenchPatterns.any(patterns);
+            Predicate<String> wanted = selectedBy(patterns);
             return ResultHistory.read(file, margin, each -> patterns.isEmpty() || wanted.test(each.name()));
         } catch (InputException e) {
             throw new InputException(Visible.of(e.getMessage()));

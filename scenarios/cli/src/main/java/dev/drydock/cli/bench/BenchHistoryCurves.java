@@ -53,6 +53,7 @@ final class BenchHistoryCurves {
                 .map(own -> new Trends.Benchmark(
                         label(own),
                         own.curves().stream().map(curve -> curve(own, curve)).toList(),
+                        own.hasTooFew(),
                         doubts(own)))
                 .toList();
         return new Trends(Visible.of(name), history.results(), shown, DrydockVersion.number());

@@ -82,10 +82,11 @@ final class BenchHistoryWords {
             case NOISY -> "the count is noisy, so only clear changes are listed";
             case MISSING -> "not measured";
             case UNLINKED -> "no earlier result has its baseline";
-            case UNORDERED -> "lines and dates disagree about the order of builds";
+            case UNORDERED -> "the order of builds is unclear";
             case REVERSED -> "its comparison with a later build is not used";
             case UNCONFIRMED -> "the measurements are inconclusive";
             case GRADUAL -> "the change may have begun earlier";
+            case MIXED -> "its step includes the changes of other builds";
             case UNLISTED -> "a measured change has too few results for a step";
             case CREEP -> "small changes have added up to more than the margin";
             case BORROWED -> "its step was measured with another JDK or other flags";

@@ -66,7 +66,7 @@ final class BenchLabels {
 
     private static String label(Benchmark benchmark, String name, Collection<Benchmark> all) {
         List<Benchmark> alike = all.stream()
-                .filter(each -> each.name().equals(benchmark.name()))
+                .filter(each -> Benchmark.plain(each.name()).equals(Benchmark.plain(benchmark.name())))
                 .toList();
         StringBuilder label = new StringBuilder(name);
         benchmark.params().forEach((param, value) -> {

@@ -41,6 +41,11 @@ final class BenchPatterns {
     static List<String> unusedParams(BenchFlags flags, List<Benchmark> benchmarks) {
         SortedSet<String> known = new TreeSet<>();
         benchmarks.forEach(benchmark -> known.addAll(benchmark.params().keySet()));
+        return unusedParams(flags, known);
+    }
+
+    /** Returns a warning for each parameter of -p that is not among these. */
+    static List<String> unusedParams(BenchFlags flags, SortedSet<String> known) {
         return flags.params().stream()
                 .filter(name -> !known.contains(name))
                 .distinct()
@@ -64,7 +69,9 @@ final class BenchPatterns {
 
     /** Returns the word that selects a benchmark, and none with a longer name. */
     static String exactly(Benchmark benchmark) {
-        return benchmark.isScenario() ? benchmark.name() : "^" + benchmark.name() + "$";
+        return benchmark.isScenario()
+                ? benchmark.name()
+                : "^" + benchmark.name().replace("$", "[$]") + "$";
     }
 
     /** Matches the names that contain one of the patterns, as JMH does. */

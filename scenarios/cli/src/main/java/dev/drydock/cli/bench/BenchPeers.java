@@ -20,6 +20,9 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
@@ -32,18 +35,23 @@ final class BenchPeers {
     private static final int DEFAULT_ROUNDS = 5;
 
     private final List<BenchPeersRace> races;
+    private final SortedSet<String> params = new TreeSet<>();
     private final BenchFlags flags;
     private final int rounds;
     private final PrintWriter out;
     private final PrintWriter err;
 
-    /** Selects the races whose title or benchmark matches one of the patterns; without patterns, all of them. */
+    /** Selects the races whose title, benchmark or one of whose projects matches one of the patterns; without patterns, all of them. */
     BenchPeers(CommandLine commandLine, BenchFlags flags) throws IOException {
         List<BenchPeersRace> all = BenchPeersRace.in(Path.of("").toAbsolutePath())
                 .orElseThrow(() -> new InputException("--peers needs a checkout of Drydock, because the other projects"
                         + " have different licenses and are not distributed with it"));
-        this.races =
-                all.stream().filter(race -> isWanted(race, flags.patterns())).toList();
+        List<BenchPeersRace> wanted = flags.patterns().stream()
+                .flatMap(pattern -> matching(pattern, all).stream())
+                .toList();
+        this.races = flags.patterns().isEmpty()
+                ? all
+                : all.stream().filter(wanted::contains).toList();
         if (races.isEmpty()) {
             throw new InputException("no comparison matches " + String.join(" or ", flags.patterns()) + "; available: "
                     + String.join(
@@ -59,18 +67,22 @@ final class BenchPeers {
         this.err = commandLine.getErr();
     }
 
-    private static boolean isWanted(BenchPeersRace race, List<String> patterns) {
-        return patterns.isEmpty()
-                || patterns.stream().anyMatch(pattern -> {
-                    try {
-                        Pattern regex = Pattern.compile(pattern, Pattern.CASE_INSENSITIVE);
-                        return Stream.of(race.title(), race.benchmark())
-                                .anyMatch(text -> regex.matcher(text).find());
-                    } catch (PatternSyntaxException e) {
-                        throw new InputException(
-                                "'" + pattern + "' is not a regular expression: " + e.getDescription());
-                    }
-                });
+    /** A pattern is tried on the projects only if no title or benchmark has it. */
+    private static List<BenchPeersRace> matching(String pattern, List<BenchPeersRace> all) {
+        Predicate<String> matches;
+        try {
+            matches = Pattern.compile(pattern, Pattern.CASE_INSENSITIVE).asPredicate();
+        } catch (PatternSyntaxException e) {
+            throw new InputException("'" + pattern + "' is not a regular expression: " + e.getDescription());
+        }
+        List<BenchPeersRace> named = all.stream()
+                .filter(race -> matches.test(race.title()) || matches.test(race.benchmark()))
+                .toList();
+        return named.isEmpty()
+                ? all.stream()
+                        .filter(race -> race.sides().values().stream().anyMatch(matches))
+                        .toList()
+                : named;
     }
 
     /** Line above the tables: machine, version and method of the measurement. */
@@ -97,6 +109,13 @@ final class BenchPeers {
     int run(Builds builds) throws IOException {
         Path log = Files.createTempFile("drydock-peers", ".log");
         try (Interruption interruption = new Interruption(err, "Stopped.")) {
+            BenchFlags.OF_PLAIN_RUNS.stream()
+                    .filter(flags::has)
+                    .forEach(flag -> err.println("warning: -" + flag + " has no effect with --peers"));
+            flags.params().stream()
+                    .filter(name -> races.stream().anyMatch(race -> race.side().equals(name)))
+                    .forEach(name ->
+                            err.println("warning: -p " + name + " has no effect: a table has all its projects"));
             err.println(forecast());
             err.flush();
             Build build = builds.current();
@@ -109,6 +128,8 @@ final class BenchPeers {
                 out.print(table);
                 out.flush();
             }
+            BenchPatterns.unusedParams(flags, params).forEach(err::println);
+            err.flush();
             return interruption.exitStatus(0);
         } finally {
             Files.deleteIfExists(log);
@@ -126,10 +147,13 @@ final class BenchPeers {
                 words.addAll(race.flags().subList(i, i + 2));
             }
         }
-        words.addAll(flags.without("f"));
+        words.addAll(flags.without(
+                Stream.concat(Stream.of("f"), BenchFlags.OF_PLAIN_RUNS.stream()).toArray(String[]::new)));
+        params.add(race.side());
         BenchPeersTable table = new BenchPeersTable(race);
         try (JmhRace running = JmhRace.start(sides, new JmhCommand(java, words), log, new Random())) {
             for (Benchmark benchmark : running.benchmarks()) {
+                params.addAll(benchmark.params().keySet());
                 table.addColumn(race.heading(benchmark.params()), measure(race, running, benchmark));
             }
         }
@@ -137,15 +161,15 @@ final class BenchPeers {
     }
 
     private List<List<ProcessTurn>> measure(BenchPeersRace race, JmhRace running, Benchmark benchmark) {
-        List<List<ProcessTurn>> measured = new ArrayList<>();
+        List<List<ProcessTurn>> turns = new ArrayList<>();
         for (int round = 1; round <= rounds; round++) {
             err.println(Stream.of(race.title(), race.heading(benchmark.params()))
                             .filter(text -> !text.isEmpty())
                             .collect(Collectors.joining(", "))
                     + ": round " + round + " of " + rounds);
             err.flush();
-            measured.add(running.round(benchmark));
+            turns.add(running.round(benchmark));
         }
-        return measured;
+        return turns;
     }
 }

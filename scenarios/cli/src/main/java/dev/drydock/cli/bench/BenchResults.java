@@ -47,24 +47,21 @@ final class BenchResults implements Consumer<BenchmarkOutcome> {
 
     @Override
     public void accept(BenchmarkOutcome outcome) {
-        Optional<ComparedBenchmark> result = switch (outcome) {
+        ComparedBenchmark result = switch (outcome) {
             case Compared compared -> {
                 save(compared.result());
-                yield Optional.of(compared.result());
+                yield compared.result();
             }
-            case NotChecked unchecked -> Optional.of(origin.unmeasured(unchecked.benchmark()));
-            case Broken broken -> Optional.empty();
+            // The released schema has no verdict for a failure.
+            case NotChecked _, Broken _ -> origin.unmeasured(outcome.benchmark());
         };
-        if (json && result.isPresent()) {
-            out.println(ResultJson.write(result.get()));
+        if (json) {
+            out.println(ResultJson.write(result));
             out.flush();
             // JSON has no place for the cause of a slowdown, for what was left out, or for a count that varies.
             if (outcome instanceof Compared compared
                     && compared.reasons().isEmpty()
-                    && result.get()
-                            .counts()
-                            .keySet()
-                            .containsAll(compared.changed().keySet())) {
+                    && result.counts().keySet().containsAll(compared.changed().keySet())) {
                 return;
             }
         }

@@ -52,7 +52,8 @@ record BenchScenario(BenchFlags flags, List<MeasuredScenario> scenarios) impleme
 
     @Override
     public Predicate<Benchmark> benchmarksOf(Build build) {
-        return scenarios.stream().map(MeasuredScenario::benchmark).toList()::contains;
+        return saved ->
+                scenarios.stream().anyMatch(each -> each.benchmark().plain().equals(saved.plain()));
     }
 
     @Override

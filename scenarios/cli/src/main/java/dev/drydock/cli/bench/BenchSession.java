@@ -71,10 +71,14 @@ final class BenchSession {
         Build after = builds.current();
         Baseline baseline = builds.baselineOf(after, named, file.map(ResultFile::path), subject.benchmarksOf(after));
         if (baseline.build()
-                .filter(before -> before.classPath().equals(after.classPath()))
+                .filter(before -> new BuildFiles(before).checksum().equals(new BuildFiles(after).checksum()))
                 .isPresent()) {
             note("Both builds are identical, so every difference is noise.");
         }
+        baseline.build()
+                .filter(after::hasOtherPluginThan)
+                .ifPresent(before -> note("warning: " + before.name() + " and " + after.name()
+                        + " have no class in common. Check that both are versions of the plug-in."));
         boolean keepsLog = false;
         Path log = Files.createTempFile("drydock-bench", ".log");
         List<Build> sides =

@@ -9,9 +9,13 @@ import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.scenario.MeasuredScenario;
 import dev.drydock.scenario.Measuring;
 import dev.drydock.scenario.Protocols;
+import dev.drydock.scenario.library.GrpcProvider;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
 import dev.drydock.scenario.run.RunPrograms;
 import dev.drydock.scenario.text.Mistakes;
+import dev.drydock.scenario.text.ScenarioText;
+import dev.drydock.sim.service.spec.PolicySpec;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,8 +34,16 @@ final class ScenarioBenchmarks {
         return isFile(word)
                 || Library.entries().stream()
                         .map(Library.Entry::name)
-                        .anyMatch(name -> name.equals(word)
-                                || name.substring(name.indexOf('/') + 1).equals(word));
+                        .anyMatch(name ->
+                                name.equals(word) || Library.withoutFolder(name).equals(word));
+    }
+
+    /** Returns the name that results have for a word, if that is a scenario. Its file need not exist. */
+    static String savedName(String word) {
+        if (isFile(word)) {
+            return Benchmark.plain(new File(word).isFile() ? Library.shortest(Path.of(word)) : word);
+        }
+        return isScenario(word) ? Library.withoutFolder(word) : word;
     }
 
     /** Returns true if the name of a ready-made scenario could also be that of a method. */
@@ -60,13 +72,27 @@ final class ScenarioBenchmarks {
                 || all.byName().keySet().stream().anyMatch(own::isExample)) {
             return Optional.empty();
         }
+        ScenarioText text = GivenScenario.named(word).textWith(options.parsed(List.of()));
+        if (options.load(text, all, List.of()).variants().stream()
+                .flatMap(variant -> variant.scenario().services().stream())
+                .flatMap(service -> service.balancer().policies().stream())
+                .anyMatch(ScenarioBenchmarks::takesGrpcFromPlugins)) {
+            return Optional.empty();
+        }
         try {
-            options.load(GivenScenario.named(word).textWith(options.parsed(List.of())), own, List.of());
+            options.load(text, own, List.of());
         } catch (Mistakes needsThem) {
             return Optional.empty();
         }
         return Optional.of("warning: " + word + " is valid without --plugin, so it may not run that code;"
                 + " name the plug-in's protocol or policy in it");
+    }
+
+    private static boolean takesGrpcFromPlugins(PolicySpec<?> policy) {
+        return GrpcProvider.runsOwnCode(policy)
+                || GrpcProvider.libraryOf(policy)
+                        .filter(library -> library.jars().isEmpty())
+                        .isPresent();
     }
 
     /**

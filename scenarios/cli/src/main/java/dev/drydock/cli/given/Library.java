@@ -79,7 +79,8 @@ public final class Library {
         }
     }
 
-    private static String withoutFolder(String name) {
+    /** Returns the short name of a ready-made scenario. */
+    public static String withoutFolder(String name) {
         return name.substring(name.indexOf('/') + 1);
     }
 
@@ -127,7 +128,7 @@ public final class Library {
     }
 
     /** Returns the shortest argument for a file: for a ready-made scenario, its name. */
-    static String shortest(Path file) {
+    public static String shortest(Path file) {
         Path absolute = file.toAbsolutePath().normalize();
         if (folder().filter(all -> absolute.startsWith(all.toAbsolutePath().normalize()))
                 .isEmpty()) {

@@ -197,6 +197,14 @@ class BenchComparisonTest {
     }
 
     @Test
+    void aFailedBenchmarkHasItsLineOfJson() {
+        assertThat(compare(Map.of("A.a", 1.0, "B.b", Double.NaN), true, Optional.empty()))
+                .isEqualTo(Exit.FAILED);
+        assertThat(out.toString().lines()).hasSize(2).last().asString().contains("B.b", "not checked");
+        assertThat(err.toString()).contains("it fell over");
+    }
+
+    @Test
     void aWrongCommandLineIsASentence() {
         Stream.of(
                         "--against x --margin 3 | did you mean 3%?",
@@ -207,6 +215,7 @@ class BenchComparisonTest {
                         "--peers --counts x no-such-peer | --counts is not checked with --peers",
                         "--peers --model x no-such-peer | --model and --set have no effect",
                         "--counts x --set seed=2 | --model and --set have no effect",
+                        "--counts x --json | --json does not apply to --counts",
                         "--against | --against needs a value",
                         "--strict | --strict only applies to comparisons",
                         "new.jar --against old.jar | drydock bench --jar new.jar --against old.jar",

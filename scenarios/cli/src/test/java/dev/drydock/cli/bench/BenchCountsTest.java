@@ -2,6 +2,7 @@ package dev.drydock.cli.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drydock.cli.given.ScenarioOptions;
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.Build;
 import dev.drydock.regression.counts.AcceptedCounts;
@@ -125,7 +126,7 @@ class BenchCountsTest {
         BenchCountsText text =
                 new BenchCountsText(new PrintWriter(new StringWriter()), new PrintWriter(err), List.of());
 
-        new BenchCounts(file, false, flags, null, null, text, () -> false).run();
+        new BenchCounts(file, false, flags, new ScenarioOptions(), null, text, () -> false).run();
 
         assertThat(err.toString().split("\\s")).contains("warning:", flag);
     }
@@ -177,7 +178,7 @@ class BenchCountsTest {
         BenchFlags flags = new BenchFlags();
         flags.add("-t4", Optional::empty);
 
-        new BenchCounts(file, false, flags, null, null, text, () -> false).run();
+        new BenchCounts(file, false, flags, new ScenarioOptions(), null, text, () -> false).run();
 
         assertThat(err.toString())
                 .contains("conflicting lines for merged.yaml", "does not record flags")

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.drydock.regression.Benchmark;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +30,14 @@ class BenchFlagsTest {
             }
         }
         return flags;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"p.Queue.add", "p.Queue.add$core"})
+    void aSuggestedPatternSelectsItsBenchmarkAlone(String name) {
+        String pattern = BenchPatterns.exactly(new Benchmark(name, "avgt", new TreeMap<>()));
+
+        assertThat(BenchPatterns.any(List.of(pattern))).accepts(name).rejects(name + "All");
     }
 
     @Test

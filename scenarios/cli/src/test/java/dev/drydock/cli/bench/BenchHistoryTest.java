@@ -272,6 +272,24 @@ public class BenchHistoryTest {
         assertThat(screen.render()).containsIgnoringWhitespaces("1 has a step; 1 has too few results.");
     }
 
+    @ParameterizedTest
+    @CsvSource({"a+b.yaml", "./a+b.yaml", "./s.yaml", "raft/leader-partition"})
+    void aScenarioIsSelectedByItsPath(String path) throws Exception {
+        Done.setHome();
+        Files.write(
+                file,
+                List.of(
+                        line("a+b.yaml", 1, 0, 216),
+                        line("s.yaml", 1, 0, 216),
+                        line("others.yaml", 1, 0, 216),
+                        line("leader-partition", 1, 0, 216)));
+
+        print(List.of(path), false);
+
+        assertThat(out.toString()).contains("1 result of 1 benchmark");
+        assertThat(err.toString()).isEmpty();
+    }
+
     @Test
     void whatHasNoCurveIsNamed() throws Exception {
         Files.writeString(file, """
@@ -284,6 +302,8 @@ public class BenchHistoryTest {
                 .containsExactly(
                         "warning: A.a was not checked, because its results have no times or counts",
                         "warning: no benchmark has a name that matches Typo");
+        print(List.of(), false);
+        assertThat(out.toString()).contains("80 results of 2 benchmarks");
     }
 
     @ParameterizedTest
@@ -295,6 +315,9 @@ public class BenchHistoryTest {
         print(List.of("EventQueue"), json);
 
         assertThat((json ? err : out).toString()).contains("bytes not checked", "time of p99 not checked");
+        assertThat(json ? err.toString() : Files.readString(folder.resolve("results.html")))
+                .as("the terminal has no such mark either")
+                .doesNotContainIgnoringCase("too few");
     }
 
     @Test

@@ -16,6 +16,7 @@ import dev.drydock.regression.counts.Counted;
 import dev.drydock.regression.counts.Counts;
 import dev.drydock.regression.scenario.MeasuredScenario;
 import dev.drydock.regression.scenario.ScenarioRace;
+import dev.drydock.scenario.library.LocalRepository;
 import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.turns.ScenarioPlan;
 import java.io.File;
@@ -23,15 +24,19 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 @Tag("process")
@@ -55,7 +60,10 @@ class ScenarioBenchmarksTest {
     Path folder;
 
     private ScenarioRace race(MeasuredScenario scenario) {
-        List<Build> builds = List.of(new Build("old", THIS_DRYDOCK), new Build("new", THIS_DRYDOCK));
+        return race(scenario, List.of(new Build("old", THIS_DRYDOCK), new Build("new", THIS_DRYDOCK)));
+    }
+
+    private ScenarioRace race(MeasuredScenario scenario, List<Build> builds) {
         ScenarioPlan plan = new ScenarioPlan(1, 2, Duration.ZERO, Duration.ofMinutes(5), Duration.ofMinutes(5));
         List<String> java = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m");
         return new ScenarioRace(builds, List.of(scenario), plan, java, folder.resolve("log"), new Random(1));
@@ -163,6 +171,84 @@ class ScenarioBenchmarksTest {
         assertThat(List.of("partition", ".partition", "compare/partition", "leader-partition", "parse", "a.yaml"))
                 .filteredOn(ScenarioBenchmarks::mayNameMethod)
                 .containsExactly("partition");
+    }
+
+    @Test
+    void anExpectationThatFailsAddsNoWork() throws Exception {
+        List<Double> bytes = new ArrayList<>();
+        for (String bound : List.of("1h", "2ms")) {
+            String file = Files.writeString(folder.resolve("s.yaml"), """
+                    scenario: S
+                    duration: 2s
+                    services:
+                      api:
+                        traffic: { arrivals: { poisson: 500/s } }
+                        work: { exponential: 4ms }
+                        servers: { count: 3 }
+                        balancer: { policy: random }
+                    expect: [ latency.p99 < %s ]
+                    """.formatted(bound))
+                    .toString();
+            MeasuredScenario scenario = ScenarioBenchmarks.of(file, new ScenarioOptions());
+            try (ScenarioRace race = race(scenario, List.of(new Build("new", THIS_DRYDOCK)))) {
+                bytes.add(race.round(scenario.benchmark()).getLast().bytes());
+            }
+        }
+
+        assertThat(bytes.getLast() / bytes.getFirst()).isBetween(0.9, 1.1);
+    }
+
+    /** The balancer gives itself away by throwing, at once or after a whole run, which repeats its trial. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2})
+    void aBalancerOfGrpcIsMeasuredAsItIsRun(int good) throws Exception {
+        Path plugin = Files.createDirectories(folder.resolve("own/META-INF/services"))
+                .getParent()
+                .getParent();
+        Files.writeString(plugin.resolve("META-INF/services/io.grpc.LoadBalancerProvider"), "Own");
+        Path source = Files.writeString(folder.resolve("Own.java"), """
+                import io.grpc.*;
+                public class Own extends LoadBalancerProvider {
+                    public boolean isAvailable() { return true; }
+                    public int getPriority() { return 9; }
+                    public String getPolicyName() { return "round_robin"; }
+                    public LoadBalancer newLoadBalancer(LoadBalancer.Helper helper) {
+                        System.setProperty("made", "" + (Integer.getInteger("made", 0) + 1));
+                        if (Integer.getInteger("made") > %d) throw new IllegalStateException("mine");
+                        return LoadBalancerRegistry.getDefaultRegistry().getProvider("pick_first").newLoadBalancer(helper);
+                    }
+                }
+                """.formatted(good));
+        Path api = LocalRepository.here().folder().resolve("io/grpc/grpc-api/1.76.0/grpc-api-1.76.0.jar");
+        assertThat(ToolProvider.getSystemJavaCompiler()
+                        .run(
+                                null,
+                                null,
+                                null,
+                                "-nowarn",
+                                "-cp",
+                                api.toString(),
+                                "-d",
+                                plugin.toString(),
+                                source.toString()))
+                .isZero();
+        String file = Files.writeString(folder.resolve("s.yaml"), """
+                scenario: S
+                duration: 1s
+                services:
+                  api:
+                    traffic: { arrivals: { poisson: 100/s } }
+                    work: { exponential: 1ms }
+                    servers: { count: 3 }
+                    balancer: { policy: { grpc-java: { name: round_robin, version: 1.76.0 } } }
+                """).toString();
+        ScenarioOptions given = CommandLine.populateCommand(new ScenarioOptions(), "--plugin=" + plugin);
+        MeasuredScenario scenario = ScenarioBenchmarks.of(file, given);
+
+        assertThat(ScenarioBenchmarks.unusedPlugins(file, given)).isEmpty();
+        try (ScenarioRace race = race(scenario, List.of(new Build("new", THIS_DRYDOCK, List.of(plugin))))) {
+            assertThatThrownBy(() -> race.round(scenario.benchmark())).hasMessageContaining("mine");
+        }
     }
 
     @Test

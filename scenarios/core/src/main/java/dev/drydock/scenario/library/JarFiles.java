@@ -61,7 +61,12 @@ public final class JarFiles {
 
     /** Returns the jars and folders on the class path of this process that exist. */
     public static List<Path> onClassPath() {
-        return Stream.of(System.getProperty("java.class.path", "").split(File.pathSeparator, -1))
+        return inProperty("java.class.path");
+    }
+
+    /** Returns the jars and folders that exist, of those that a system property lists like a class path. */
+    public static List<Path> inProperty(String key) {
+        return Stream.of(System.getProperty(key, "").split(File.pathSeparator, -1))
                 .filter(name -> !name.isEmpty())
                 .map(Path::of)
                 .filter(Files::exists)

@@ -36,7 +36,9 @@ public record GrpcJars(List<Path> plugins, List<Path> others) {
     private static final List<String> ROOTS = List.of("grpc-xds", "grpc-util", "grpc-core");
 
     /** Looks in the plug-ins first, then for a version in the repository, and without one on the class path. */
-    static GrpcJars find(List<Path> plugins, Optional<String> version) {
+    static GrpcJars find(List<Path> given, Optional<String> version) {
+        // bench puts its plug-ins on the class path, and names them here.
+        List<Path> plugins = given.isEmpty() ? JarFiles.inProperty("drydock.plugins") : given;
         if (has(plugins, API) || has(plugins, CORE)) {
             if (!has(plugins, API) || !has(plugins, CORE)) {
                 throw new InputException("the plug-ins must have both grpc-api and grpc-core, but lack "
