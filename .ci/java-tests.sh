@@ -5,12 +5,12 @@
 # These tests must not run beside the scripts' live runs, and some need the lab page.
 outside_tags='process | browser | docker'
 
-# maven_tests SUFFIX OPTION...: the suffix keeps the reports apart.
+# maven_tests SUFFIX OPTION...: the suffix keeps the reports and temporary files of builds apart, which run beside each other.
 # The page is the one that was built before. Tests that stop a program need signals, which a caller may have turned off.
 # Other lanes keep the second core busy, so a second JVM for a module would only warm up a second time.
 maven_tests() {
-  env --default-signal MAVEN_OPTS="$short_lived" ./mvnw -B -ntp verify -fae -Pall -Dskip.products=true "${@:2}" \
-    "-Dsurefire.reportNameSuffix=$1" -Dtest.forks=1
+  env --default-signal MAVEN_OPTS="$short_lived" ./mvnw -B -ntp verify -fae -Pall -Dskip.products=true "$compiled" "${@:2}" \
+    "-Dsurefire.reportNameSuffix=$1" "-DtempDir=surefire-$1" -Dtest.forks=1
 }
 
 # In a whole run, the tests tagged "simulation" share the warm JVMs of the quick ones.
@@ -18,7 +18,7 @@ readme_command() {
   if [ "$whole" = 1 ]; then
     maven_tests first "-Dexcluded.test.groups=long | timed | $outside_tags"
   else
-    ./mvnw -B -ntp verify
+    ./mvnw -B -ntp verify "$compiled"
   fi
 }
 
@@ -43,9 +43,15 @@ tests_of_groups() {
   classes_of_groups | tests_of slow "-Dgroups=simulation | $outside_tags"
 }
 
+# Prints the classes that this run leaves out.
+left_out_classes() {
+  ! is_among browser "$left_out" || test_classes 'Tag\("browser"\)' '*/src/test/java/*BrowserTest.java'
+}
+
 # Naming the classes saves a JVM for each module without such tests, and the loading of all other classes.
 outside_tests() {
-  test_classes "Tag\(\"(${outside_tags// /})\"\)|@WithDocker" | tests_of slow "-Dgroups=$outside_tags" -Dforbiddenapis.skip
+  test_classes "Tag\(\"(${outside_tags// /})\"\)|@WithDocker" | grep -vxFf <(left_out_classes) |
+    tests_of slow "-Dgroups=$outside_tags" -Dforbiddenapis.skip
 }
 
 # No tag is left out, but the seeds stay fixed, as they would not with -Plong.
@@ -55,10 +61,9 @@ given_classes() {
 
 # One class of long searches, because all of them would take longer than the rest of CI. The same files always choose the same class.
 long_class() {
-  local classes hash
+  local classes
   mapfile -t classes < <(long_classes)
-  hash=$(git rev-parse 'HEAD^{tree}')
-  echo "${classes[16#${hash:0:7} % ${#classes[@]}]}"
+  echo "${classes[$(by_files ${#classes[@]})]}"
 }
 
 # With 2 % of its tries, each class takes at most a minute.
@@ -74,6 +79,7 @@ one_long_class() {
 java_tests() {
   if [ "$whole" = 1 ]; then
     part "tests with processes, browsers or Docker" outside_tests
+    [ -z "$(left_out_classes)" ] || leave_out "tests of the pages in a browser [browser]"
     return
   fi
   [ -z "$(classes_of_groups)" ] || part "tests with many trials, processes, browsers or Docker" tests_of_groups
@@ -84,5 +90,5 @@ require_tests_ran() {
   local files=()
   [ "$whole" = 1 ] || mapfile -t files < <(classes_of_groups)
   files+=("${given_tests[@]}")
-  [[ $whole == 0 && ${#files[@]} == 0 ]] || part "no test was left out" .ci/tests-ran "${files[@]}"
+  [[ $whole == 0 && ${#files[@]} == 0 ]] || part "no other test was left out" env LEFT_OUT="$(left_out_classes | xargs)" .ci/tests-ran "${files[@]}"
 }

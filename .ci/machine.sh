@@ -5,7 +5,7 @@
 docker_pid=
 
 install_programs() {
-  local each missing=() programs=(fc-list:fontconfig shellcheck:shellcheck jq:jq curl:curl unzip:unzip git:git node:nodejs npm:npm /usr/bin/python3:python3)
+  local each missing=() programs=(fc-list:fontconfig shellcheck:shellcheck jq:jq curl:curl unzip:unzip git:git git-lfs:git-lfs node:nodejs npm:npm /usr/bin/python3:python3)
   ! needs browser || programs+=(chromium:chromium)
   ! needs languages || programs+=(go:golang-go)
   ! needs rabbitmq || programs+=(rabbitmq-server:rabbitmq-server)
@@ -74,11 +74,11 @@ prepare_machine() {
   if needs consul; then
     part "Consul" install_consul
     export PATH=$PATH:$work/consul/bin
-    command -v consul >/dev/null || part "LEFT OUT: live runs of Consul, because neither consul nor micromamba is here" true
+    command -v consul >/dev/null || leave_out "live runs of Consul, because neither consul nor micromamba is here"
   fi
   if needs kubernetes; then
     part "Kubernetes" install_kubernetes
-    has_kubernetes || part "LEFT OUT: live runs of Kubernetes, because neither kube-apiserver nor micromamba is here" true
+    has_kubernetes || leave_out "live runs of Kubernetes, because neither kube-apiserver nor micromamba is here"
   fi
   needs docker || return 0
   : >"$work/docker.log"

@@ -35,6 +35,11 @@ part() {
   } 9>"$work/printing"
 }
 
+# leave_out NAME: lists a part that did not run.
+leave_out() {
+  printf '%16s  LEFT OUT  %s\n' '' "$1" >>"$work/times"
+}
+
 # Ends the run if a part has failed so far.
 require_passed() {
   ! grep -q ' FAILED  ' "$work/times" || exit 1
@@ -72,10 +77,11 @@ stop_lanes() {
 
 # summary STATUS [WHAT RAN...]
 summary() {
-  printf '\n=== Elapsed time and processor time; up to four parts run at once\n'
+  printf '\n=== Elapsed time and processor time; up to five parts run at once\n'
   cat "$work/times"
   if [ "$1" = 0 ]; then
     printf '\nPassed%s, in %d min %d s\n' "${2:+: ${*:2}}" $((SECONDS / 60)) $((SECONDS % 60))
+    ! grep -q ' LEFT OUT  ' "$work/times" || echo "The parts that were left out are not checked."
   else
     [ ! -f "$work/failures" ] || { printf '\n=== The last lines of what failed\n' && cat "$work/failures"; }
     printf '\nFAILED: %s (status %d, after %d min)\n' "$(sed -n 's/.* FAILED  //p' "$work/times" | paste -sd ';')" "$1" $((SECONDS / 60)) >&2

@@ -15,6 +15,8 @@
 
   <properties>
     <test.forks>2</test.forks>
+    <!-- ArchUnit's model of all classes nearly fills the usual heap. -->
+    <surefire.jvm.args>-Xms2g -Xmx2g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</surefire.jvm.args>
     <!-- It has only tests. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>

@@ -81,9 +81,11 @@
                 <!-- Only Linux has huge pages. -->
                 <argument>-XX:+IgnoreUnrecognizedVMOptions</argument>
                 <argument>-XX:+UseTransparentHugePages</argument>
-                <argument>-Xmx3g</argument>
-                <argument>-Xmn1g</argument>
-                <argument>-Xms2g</argument>
+                <!-- The compiler keeps 1.8 GB. With an old generation that is hardly larger, up to a third of its time is garbage collection. -->
+                <argument>-Xmx5g</argument>
+                <argument>-Xmn1500m</argument>
+                <argument>-Xms5g</argument>
+                <argument>-XX:MetaspaceSize=256m</argument>
                 <argument>-Decharts.version=${echarts.version}</argument>
                 <argument>-classpath</argument>
                 <classpath/>

@@ -43,6 +43,18 @@ for group in "${groups[@]}"; do
     [ -n "$(git ls-files -- "$pattern")" ] || fail "the pattern $pattern of the group $group must match a file"
   done < <(xargs -rn1 <<<"${table[$group.owns]-} ${table[$group.tests]-}")
 done
+# shellcheck source=.ci/turns.sh
+. .ci/turns.sh
+for name in $(xargs <<<"${turns[*]}"); do
+  is_among "$name" "browser $(xargs <<<"$in_run")" || fail ".ci/turns.sh must name checks of .ci/run, not $name"
+  ! is_among "$name" "${table[basics.checks]} determinism commands" || fail "$name must be part of every whole run"
+done
+! git grep -lE 'Tag\("(process|docker)"\)|@WithDocker' -- '*BrowserTest.java' || fail "these classes take turns, so they must need only a browser"
+take_turns "$slowest_builds"
+[ -z "$left_out" ] || fail "a quick machine must run everything"
+take_turns $((slowest_builds + 1)) >/dev/null
+kept=$(for turn in "${turns[@]}"; do is_among "$turn" "$left_out" || echo "$turn"; done)
+[[ -n $kept && $kept != *$'\n'* ]] || fail "a slow machine must take one turn, not: $kept"
 tested_modules=$(.ci/test --list)
 while read -r pattern listed; do
   [ -n "$(git ls-files -- "$pattern")" ] || fail "the pattern $pattern in .ci/tested-in must match a file"
