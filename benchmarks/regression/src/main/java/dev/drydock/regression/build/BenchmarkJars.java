@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Finds the jar with benchmarks after a build. */
 final class BenchmarkJars {
@@ -37,7 +39,8 @@ final class BenchmarkJars {
     static Path find(Path folder, String shown, Map<Path, String> before, Optional<Path> named) {
         List<Path> all = new ArrayList<>();
         List<Path> withJmh = new ArrayList<>();
-        for (Path jar : jars(folder)) {
+        List<Path> present = jars(folder);
+        for (Path jar : present) {
             if (ClassPath.contains(List.of(jar), Build.BENCHMARK_LIST)) {
                 all.add(jar);
                 if (ClassPath.contains(List.of(jar), ClassPath.JMH)) {
@@ -45,7 +48,7 @@ final class BenchmarkJars {
                 }
             }
         }
-        if (all.isEmpty() && ClassPath.contains(jars(folder), ClassPath.JMH)) {
+        if (all.isEmpty() && ClassPath.contains(present, ClassPath.JMH)) {
             throw new InputException(
                     "The build of " + shown + " did not run JMH's annotation processor, which since JDK 23"
                             + " must be asked for: list jmh-generator-annprocess under annotationProcessorPaths of Maven's"
@@ -59,9 +62,12 @@ final class BenchmarkJars {
             throw new InputException("The benchmarks of " + shown + " are in " + names(folder, all)
                     + ", but without JMH and their other dependencies. The jar must contain everything." + HOW);
         }
-        List<Path> fresh =
-                withJmh.stream().filter(jar -> isWritten(jar, before)).toList();
-        List<Path> candidates = fresh.isEmpty() ? withJmh : fresh;
+        List<Path> written =
+                present.stream().filter(jar -> isWritten(jar, before)).toList();
+        // A reproducible build leaves a shaded jar as it is if nothing has changed, but writes its module's own jar.
+        Set<Path> outputs = written.stream().map(Path::getParent).collect(Collectors.toSet());
+        List<Path> candidates =
+                preferring(preferring(withJmh, written::contains), jar -> outputs.contains(jar.getParent()));
         List<Path> beside = candidates.stream()
                 .filter(jar -> named.map(Path::getParent).equals(Optional.of(jar.getParent())))
                 .toList();
@@ -76,6 +82,10 @@ final class BenchmarkJars {
                     List.of());
         }
         return candidates.get(0);
+    }
+
+    private static List<Path> preferring(List<Path> jars, Predicate<Path> better) {
+        return jars.stream().anyMatch(better) ? jars.stream().filter(better).toList() : jars;
     }
 
     static boolean isWritten(Path jar, Map<Path, String> before) {

@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 /** The POMs that Maven reads when it builds a folder. */
 final class Poms {
     private static final Pattern MODULE = Pattern.compile("<(?:module|subproject)>([^<\\x00]+)<");
+    private static final Pattern COMMENT = Pattern.compile("<!--.*?-->", Pattern.DOTALL);
+    private static final Pattern PROFILES = Pattern.compile("<profiles>.*?</profiles>", Pattern.DOTALL);
     private static final Pattern PARENT = Pattern.compile("<parent>.*?</parent>", Pattern.DOTALL);
     private static final Pattern PATH = Pattern.compile("<relativePath>([^<\\x00]+)<");
     private static final Pattern ARTIFACT = Pattern.compile("<artifactId>[^<]+<");
@@ -25,8 +27,25 @@ final class Poms {
     private final Map<Path, String> built = new HashMap<>();
     private final Map<Path, String> parents = new HashMap<>();
 
+    /** Accepts the POMs that count, of those that only a profile lists. */
+    private final Predicate<Path> active;
+
+    /** Includes the modules of all profiles. */
     Poms(Path folder) {
+        this(folder, _ -> true);
+    }
+
+    private Poms(Path folder, Predicate<Path> active) {
+        this.active = active;
         addModule(folder);
+    }
+
+    /** Returns those of a build that has just run in a new checkout, whose output shows which profiles were active. */
+    static Poms afterBuild(Path folder) {
+        return new Poms(
+                folder,
+                pom -> new Poms(pom)
+                        .built.keySet().stream().anyMatch(each -> Files.isDirectory(each.resolveSibling("target"))));
     }
 
     /** Returns all their texts. */
@@ -70,12 +89,18 @@ final class Poms {
         Path pom = file(place);
         String text = read(pom);
         if (built.putIfAbsent(pom, text) == null) {
-            MODULE.matcher(text)
-                    .results()
-                    .forEach(module ->
-                            addModule(pom.resolveSibling(module.group(1).strip())));
+            modules(pom, PROFILES.matcher(text).replaceAll("")).forEach(this::addModule);
+            modules(pom, text)
+                    .filter(module -> !built.containsKey(module) && active.test(module))
+                    .forEach(this::addModule);
             addParentOf(pom, text);
         }
+    }
+
+    private static Stream<Path> modules(Path pom, String text) {
+        return MODULE.matcher(text)
+                .results()
+                .map(module -> file(pom.resolveSibling(module.group(1).strip())));
     }
 
     private void addParentOf(Path child, String childText) {
@@ -94,10 +119,11 @@ final class Poms {
         return FileTree.real(Files.isDirectory(place) ? place.resolve("pom.xml") : place);
     }
 
-    /** Reads a build file; empty if it is missing or unreadable. */
+    /** Reads a build file without its XML comments; empty if it is missing or unreadable. */
     static String read(Path file) {
         try {
-            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+            return COMMENT.matcher(new String(Files.readAllBytes(file), StandardCharsets.UTF_8))
+                    .replaceAll("");
         } catch (IOException e) {
             return "";
         }

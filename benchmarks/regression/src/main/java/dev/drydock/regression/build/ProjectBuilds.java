@@ -163,18 +163,18 @@ final class ProjectBuilds {
         List<String> warnings = new ArrayList<>();
         Consumer<String> warn = options.notes().andThen(warnings::add);
         Extent.of(top).warnings(wanted, name).forEach(warn);
-        installedLibraries(name, folder, top, wanted).ifPresent(warn);
         List<Path> jars = make(name, key, folder, jar, pid, warn);
+        Poms poms = Poms.afterBuild(folder);
+        if (options.command().isEmpty() && !Recipe.isDrydock(folder)) {
+            installedLibraries(name, poms, top, wanted).ifPresent(warn);
+        }
         // A cached build would lose its warnings, and keep outdated snapshots.
-        return warnings.isEmpty() && !new Poms(folder).takesSnapshots() ? kept.storeCommit(key, jars) : kept.copy(jars);
+        return warnings.isEmpty() && !poms.takesSnapshots() ? kept.storeCommit(key, jars) : kept.copy(jars);
     }
 
     /** Returns a warning if Maven's usual build of a folder depends on other projects of the same repository. */
-    private Optional<String> installedLibraries(String name, Path folder, Path top, Extent extent) {
-        if (options.command().isPresent() || Recipe.isDrydock(folder)) {
-            return Optional.empty();
-        }
-        Predicate<Path> installed = new Poms(folder).installed();
+    private static Optional<String> installedLibraries(String name, Poms poms, Path top, Extent extent) {
+        Predicate<Path> installed = poms.installed();
         List<String> libraries = extent.names(Extent.State.PRESENT).stream()
                 .filter(POM.asMatchPredicate())
                 .filter(file -> installed.test(top.resolve(file)))

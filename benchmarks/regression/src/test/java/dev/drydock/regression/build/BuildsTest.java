@@ -553,6 +553,11 @@ class BuildsTest {
         "'', <artifactId>lib</artifactId>, 2",
         "<artifactId>lib</artifactId>, <module>../lib</module>, 2",
         "<artifactId>lib</artifactId><module>../lib</module>, '', 0",
+        "<artifactId>lib</artifactId><!-- <module>../lib</module> -->, '', 2",
+        "<!-- <artifactId>lib</artifactId> -->, '', 0",
+        "<artifactId>lib</artifactId><profiles><module>../lib</module></profiles>, '', 2",
+        "<artifactId>lib</artifactId><profiles><activeByDefault/><module>../lib</module></profiles>, '', 0",
+        "<profiles><module>../lib</module></profiles>, '', 0",
         "<artifactId>library</artifactId><artifactId>fixture</artifactId>, '', 0"
     })
     void aLibraryOfTheRepositoryThatIsNotBuiltIsNamedEachTime(String own, String inherited, int warnings)
@@ -563,7 +568,8 @@ class BuildsTest {
                 "lib/pom.xml", parent + "<artifactId>lib</artifactId>",
                 "lib/src/it/pom.xml", "<artifactId>fixture</artifactId>",
                 "bench/pom.xml", parent + "<artifactId>bench</artifactId>" + own,
-                "bench/mvnw", "mkdir -p target; cp ../bench.jar target");
+                "bench/mvnw",
+                        "mkdir -p target; cp ../bench.jar target; ! grep activeByDefault pom.xml || mkdir ../lib/target");
         for (String name : files.keySet()) {
             Files.createDirectories(file(name).getParent());
             Files.writeString(file(name), files.get(name));
@@ -676,7 +682,7 @@ class BuildsTest {
                         e -> assertThat(e.choices())
                                 .contains(List.of(
                                         "--build",
-                                        "cd .. && ./mvnw -B -q -DskipTests -Dmaven.jar.forceCreation -Djar.forceCreation package",
+                                        "cd .. && ./mvnw -B -q -DskipTests -Dmaven.jar.forceCreation -Djar.forceCreation -DlastModGranularityMs=-2147483648 package",
                                         "--jar",
                                         "../other.jar")));
     }
@@ -692,6 +698,18 @@ class BuildsTest {
                         builds(thin + "; cp bench.jar x/target/other.jar", null).current())
                 .hasMessageContaining("several jars")
                 .hasMessageContaining("target/benchmarks.jar, x/target/other.jar");
+    }
+
+    @Test
+    void aJarThatWasUpToDateIsToldFromACopy() throws Exception {
+        repository.commit("one");
+        Repository.jar(file("target/benchmarks.jar"), "two");
+        try (ZipOutputStream jar = new ZipOutputStream(Files.newOutputStream(file("made.zip")))) {
+            jar.putNextEntry(new ZipEntry("org/example/Other.class"));
+        }
+
+        assertThat(versions(builds("cp made.zip target/app.jar", null).current()))
+                .containsExactly("two");
     }
 
     @Test

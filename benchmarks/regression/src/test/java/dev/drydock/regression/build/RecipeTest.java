@@ -32,7 +32,8 @@ class RecipeTest {
     @Test
     void whatTheFilesSuggest() throws IOException {
         assertThat(command(with("maven", "pom.xml")))
-                .isEqualTo("mvn -B -q -DskipTests -Dmaven.jar.forceCreation -Djar.forceCreation package");
+                .isEqualTo(
+                        "mvn -B -q -DskipTests -Dmaven.jar.forceCreation -Djar.forceCreation -DlastModGranularityMs=-2147483648 package");
         assertThat(command(with("wrapper", "pom.xml", "mvnw"))).startsWith("./mvnw ");
         assertThat(command(with("gradle", "build.gradle.kts"))).isEqualTo("gradle -q jmhJar");
         assertThat(command(with("gradlew", "settings.gradle", "gradlew"))).isEqualTo("./gradlew -q jmhJar");
@@ -57,6 +58,9 @@ class RecipeTest {
         Files.writeString(with("maven/.cache/clone").resolve("pom.xml"), "<proc>none</proc>");
         assertThat(usual.withProcessors(project, () -> 25).command()).contains("-proc:full", usual.command());
         assertThat(usual.withProcessors(project, () -> 22)).isEqualTo(usual);
+
+        Files.writeString(project.resolve("pom.xml"), "<module>jmh</module><!--\n<annotationProcessorPaths/> -->");
+        assertThat(usual.withProcessors(project, () -> 25).command()).contains("-proc:full");
 
         Files.writeString(project.resolve("pom.xml"), "<module>jmh</module><annotationProcessorPaths/>");
         assertThat(usual.withProcessors(project, () -> 25)).isEqualTo(usual);
