@@ -126,8 +126,14 @@ final class BenchmarkJars {
                 jars.stream().map(jar -> folder.relativize(jar).toString()).toList());
     }
 
-    private static List<Path> jars(Path folder) {
-        List<Path> jars = new ArrayList<>();
+    static List<Path> jars(Path folder) {
+        // Maven's shade plugin keeps the jar that it replaced under another name.
+        return files(folder, name -> name.endsWith(".jar") && !name.startsWith("original-"));
+    }
+
+    /** Finds files by their name, outside of sources and hidden folders. */
+    static List<Path> files(Path folder, Predicate<String> wanted) {
+        List<Path> files = new ArrayList<>();
         try {
             Files.walkFileTree(folder, new SimpleFileVisitor<>() {
                 @Override
@@ -140,10 +146,8 @@ final class BenchmarkJars {
 
                 @Override
                 public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                    String name = file.getFileName().toString();
-                    // Maven's shade plugin keeps the jar that it replaced under this name.
-                    if (name.endsWith(".jar") && !name.startsWith("original-")) {
-                        jars.add(file);
+                    if (wanted.test(file.getFileName().toString())) {
+                        files.add(file);
                     }
                     return FileVisitResult.CONTINUE;
                 }
@@ -156,7 +160,7 @@ final class BenchmarkJars {
         } catch (IOException e) {
             throw new EnvironmentException("Cannot search for jars: " + Reason.of(e));
         }
-        jars.sort(null);
-        return jars;
+        files.sort(null);
+        return files;
     }
 }

@@ -175,7 +175,8 @@ record Checkout(Path top, Git git) {
         return newerThan(file, checkout -> Stream.concat(checkout.sources(), checkout.possibleInputs()));
     }
 
-    private Stream<String> sources() {
+    /** Lists the tracked files and the new sources. */
+    Stream<String> sources() {
         return Stream.concat(
                 Submodules.collect(
                                 top,

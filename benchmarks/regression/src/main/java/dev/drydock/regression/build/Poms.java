@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -18,34 +17,28 @@ import java.util.stream.Stream;
 final class Poms {
     private static final Pattern MODULE = Pattern.compile("<(?:module|subproject)>([^<\\x00]+)<");
     private static final Pattern COMMENT = Pattern.compile("<!--.*?-->", Pattern.DOTALL);
-    private static final Pattern PROFILES = Pattern.compile("<profiles>.*?</profiles>", Pattern.DOTALL);
     private static final Pattern PARENT = Pattern.compile("<parent>.*?</parent>", Pattern.DOTALL);
     private static final Pattern PATH = Pattern.compile("<relativePath>([^<\\x00]+)<");
-    private static final Pattern ARTIFACT = Pattern.compile("<artifactId>[^<]+<");
-    private static final Pattern VERSIONED = Pattern.compile("(<artifactId>[^<]+<)/artifactId>\\s*<version>[^<]+<");
+    private static final Pattern ARTIFACT = Pattern.compile("<artifactId>([^<]+)<");
+    private static final Pattern GROUP = Pattern.compile("<groupId>([^<]+)<");
+
+    /** What follows a project's own coordinates, and has those of others. */
+    private static final Pattern REST = Pattern.compile("<(dependenc|build>|profiles>|reporting>).*", Pattern.DOTALL);
+
+    /** A version or a property that is a range, or names the newest version. */
+    private static final Pattern OPEN =
+            Pattern.compile("<(?!jdk>)[\\w.-]+>([\\[(][\\w.-]*, ?[\\w.-]*[\\])][^<]*|LATEST|RELEASE)<");
+
+    /** The enforcer's ranges are those of tools. */
+    private static final Pattern RULES = Pattern.compile("<rules>.*?</rules>", Pattern.DOTALL);
+
+    private static final Pattern VERSIONED = Pattern.compile("<artifactId>([^<]+)</artifactId>\\s*<version>[^<]+<");
 
     private final Map<Path, String> built = new HashMap<>();
     private final Map<Path, String> parents = new HashMap<>();
 
-    /** Accepts the POMs that count, of those that only a profile lists. */
-    private final Predicate<Path> active;
-
-    /** Includes the modules of all profiles. */
     Poms(Path folder) {
-        this(folder, _ -> true);
-    }
-
-    private Poms(Path folder, Predicate<Path> active) {
-        this.active = active;
         addModule(folder);
-    }
-
-    /** Returns those of a build that has just run in a new checkout, whose output shows which profiles were active. */
-    static Poms afterBuild(Path folder) {
-        return new Poms(
-                folder,
-                pom -> new Poms(pom)
-                        .built.keySet().stream().anyMatch(each -> Files.isDirectory(each.resolveSibling("target"))));
     }
 
     /** Returns all their texts. */
@@ -53,54 +46,45 @@ final class Poms {
         return String.join("\n", built.values()) + String.join("\n", parents.values());
     }
 
-    /** Returns a test for the POMs whose artifacts the build names without building them, so that it takes installed jars. */
-    Predicate<Path> installed() {
-        Set<String> own = built.values().stream().map(Poms::artifactOf).collect(Collectors.toSet());
-        String named = PARENT.matcher(text()).replaceAll("");
-        return pom -> {
-            String artifact = artifactOf(read(pom));
-            return !artifact.isEmpty()
-                    && !own.contains(artifact)
-                    && !parents.containsKey(file(pom))
-                    && named.contains(artifact);
-        };
+    /** Returns the group and the artifact of a project, as in {@code org.example:queue}. */
+    static String nameOf(Path pom) {
+        String head = REST.matcher(read(pom)).replaceFirst("");
+        // The parent's group comes last, because it is only the default.
+        Matcher group = GROUP.matcher(PARENT.matcher(head).replaceFirst("") + head);
+        return (group.find() ? group.group(1).strip() : "") + ":" + artifactOf(read(pom));
     }
 
     boolean builds(Path folder) {
         return built.containsKey(file(folder));
     }
 
-    /** Returns true if the build may take a snapshot from elsewhere, so that the same commit can give other jars tomorrow. */
-    boolean takesSnapshots() {
+    /** Returns true if the build may take a snapshot or the newest of a range, so that the same commit can give other jars tomorrow. */
+    boolean hasOpenVersions() {
         Set<String> own = Stream.concat(built.values().stream(), parents.values().stream())
                 .map(Poms::artifactOf)
                 .collect(Collectors.toSet());
         String others = VERSIONED.matcher(text()).replaceAll(each -> own.contains(each.group(1)) ? "" : "$0");
         // A dependency on ${project.version} is a snapshot if the project is one.
-        return others.contains("SNAPSHOT") || (others.contains("${project.version}") && text().contains("SNAPSHOT"));
+        return others.contains("SNAPSHOT")
+                || (others.contains("${project.version}") && text().contains("SNAPSHOT"))
+                || OPEN.matcher(RULES.matcher(others).replaceAll("")).find();
     }
 
     private static String artifactOf(String text) {
         Matcher own = ARTIFACT.matcher(PARENT.matcher(text).replaceFirst(""));
-        return own.find() ? own.group() : "";
+        return own.find() ? own.group(1).strip() : "";
     }
 
     private void addModule(Path place) {
         Path pom = file(place);
         String text = read(pom);
         if (built.putIfAbsent(pom, text) == null) {
-            modules(pom, PROFILES.matcher(text).replaceAll("")).forEach(this::addModule);
-            modules(pom, text)
-                    .filter(module -> !built.containsKey(module) && active.test(module))
-                    .forEach(this::addModule);
+            MODULE.matcher(text)
+                    .results()
+                    .forEach(module ->
+                            addModule(pom.resolveSibling(module.group(1).strip())));
             addParentOf(pom, text);
         }
-    }
-
-    private static Stream<Path> modules(Path pom, String text) {
-        return MODULE.matcher(text)
-                .results()
-                .map(module -> file(pom.resolveSibling(module.group(1).strip())));
     }
 
     private void addParentOf(Path child, String childText) {

@@ -20,15 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /** Builds a project in its current state or at one of its commits. */
 final class ProjectBuilds {
     private static final int EXAMPLES = 5;
-
-    /** Those among sources are fixtures. */
-    private static final Pattern POM = Pattern.compile("(?!(.*/)?src/)(.*/)?pom\\.xml");
 
     private final BuildOptions options;
     private final BuildHost machine;
@@ -99,7 +94,16 @@ final class ProjectBuilds {
         String name = shown(folder);
         String log = "current-" + BuildCache.checksum(folder.toString()).substring(0, 8);
         Instant start = Instant.now();
-        List<Path> jars = make(name, log, folder, named().map(this::absolute), kept.log(log + ".pid"), options.notes());
+        // Drydock's launcher would take new dates for edits.
+        Optional<Cleanup> dates =
+                project.checkout().filter(_ -> !Recipe.isDrydock(folder)).map(RestoredFiles::renew);
+        List<Path> jars;
+        try {
+            jars = make(name, log, folder, named().map(this::absolute), kept.log(log + ".pid"), options.notes());
+        } finally {
+            dates.ifPresent(Cleanup::close);
+        }
+        libraries(name, project.checkout().map(Checkout::top).orElse(folder), jars, options.notes());
         Path newest = ClassPath.newest(jars);
         if (Files.getLastModifiedTime(newest).toInstant().isBefore(start)) {
             // An incremental build rightly ignores many other files, unless it has written another jar.
@@ -163,28 +167,31 @@ final class ProjectBuilds {
         List<String> warnings = new ArrayList<>();
         Consumer<String> warn = options.notes().andThen(warnings::add);
         Extent.of(top).warnings(wanted, name).forEach(warn);
+        Map<Path, String> committed = BenchmarkJars.present(folder);
         List<Path> jars = make(name, key, folder, jar, pid, warn);
-        Poms poms = Poms.afterBuild(folder);
-        if (options.command().isEmpty() && !Recipe.isDrydock(folder)) {
-            installedLibraries(name, poms, top, wanted).ifPresent(warn);
-        }
-        // A cached build would lose its warnings, and keep outdated snapshots.
-        return warnings.isEmpty() && !poms.takesSnapshots() ? kept.storeCommit(key, jars) : kept.copy(jars);
+        jar.filter(named -> committed.containsKey(named) && !BenchmarkJars.isWritten(named, committed))
+                .ifPresent(named -> warn.accept(unwritten(name, folder.relativize(named))));
+        PackedLibraries libraries = libraries(name, top, jars, warn);
+        // A cached build would lose its warnings, and keep outdated libraries.
+        return warnings.isEmpty() && !libraries.hasSnapshots() && !new Poms(folder).hasOpenVersions()
+                ? kept.storeCommit(key, jars)
+                : kept.copy(jars);
     }
 
-    /** Returns a warning if Maven's usual build of a folder depends on other projects of the same repository. */
-    private static Optional<String> installedLibraries(String name, Poms poms, Path top, Extent extent) {
-        Predicate<Path> installed = poms.installed();
-        List<String> libraries = extent.names(Extent.State.PRESENT).stream()
-                .filter(POM.asMatchPredicate())
-                .filter(file -> installed.test(top.resolve(file)))
-                .toList();
-        return libraries.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        "warning: the build of " + name + " leaves out projects of this repository that it depends on ("
-                                + ListText.first(libraries, EXAMPLES, ", ")
-                                + "), so both builds get their installed jars. To compare them, make them modules of one project, or build them with --build.");
+    /** Warns of those that could have been built from the same checkout. */
+    private static PackedLibraries libraries(String name, Path top, List<Path> jars, Consumer<String> warn) {
+        PackedLibraries libraries = new PackedLibraries(top, jars);
+        if (!libraries.ofOwnProjects().isEmpty()) {
+            warn.accept("warning: the build of " + name + " has installed jars in place of this repository's sources ("
+                    + ListText.first(libraries.ofOwnProjects(), EXAMPLES, ", ")
+                    + "). To compare the sources, depend on their version, and build them as modules or with --build.");
+        }
+        return libraries;
+    }
+
+    private static String unwritten(String name, Path jar) {
+        return "warning: the build of " + name + " did not write " + jar
+                + ", which is measured as its result. Use --jar to name the jar that it builds.";
     }
 
     /** Runs the build and returns its jars. */
@@ -250,8 +257,7 @@ final class ProjectBuilds {
             throw e instanceof NoBenchmarksException ? new NoBenchmarksException(message) : new InputException(message);
         }
         if (!BenchmarkJars.isWritten(found, before)) {
-            warn.accept("warning: the build of " + shown + " did not write " + folder.relativize(found)
-                    + ", which is measured as its result. Use --jar to name the jar that it builds.");
+            warn.accept(unwritten(shown, folder.relativize(found)));
         }
         named().or(() -> jar)
                 .ifPresent(missing -> options.notes()

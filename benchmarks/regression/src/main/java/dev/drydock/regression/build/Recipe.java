@@ -20,13 +20,8 @@ record Recipe(String command, Optional<Path> jar) {
     private static final List<String> GRADLE =
             List.of("build.gradle", "build.gradle.kts", "settings.gradle", "settings.gradle.kts");
 
-    /**
-     * A module's jar is made anew, or the shade plugin would start from its own last output, and keep the old libraries in it.
-     * So are its classes, or the compiler would miss a restored backup, and processors that were off in the last build.
-     */
-    private static final String MAVEN_GOAL =
-            " -B -q -DskipTests -Dmaven.jar.forceCreation -Djar.forceCreation -DlastModGranularityMs="
-                    + Integer.MIN_VALUE + " package";
+    /** A module's jar is made anew, or the shade plugin would start from its own last output, and keep the old libraries in it. */
+    private static final String MAVEN_GOAL = " -B -q -DskipTests -Dmaven.jar.forceCreation -Djar.forceCreation package";
 
     private static final String GRADLE_TASK = " -q jmhJar";
 
@@ -67,7 +62,7 @@ record Recipe(String command, Optional<Path> jar) {
     /**
      * Returns this build with annotation processors turned on, if it is Maven's and needs that. Since JDK 23 they only run on
      * request, and the archetype of JMH 1.37 makes none. Its old compiler plugin can only be told through the environment of a
-     * {@code javac} of its own.
+     * {@code javac} of its own, and only compiles classes again whose sources seem newer.
      *
      * @param jdk finds the version of the JDK that builds it
      */
@@ -75,7 +70,7 @@ record Recipe(String command, Optional<Path> jar) {
         return command.endsWith(MAVEN_GOAL) && reliesOnDiscovery(folder) && jdk.getAsInt() >= WITHOUT_DISCOVERY
                 ? new Recipe(
                         "JDK_JAVAC_OPTIONS=\"-proc:full $JDK_JAVAC_OPTIONS\" " + command
-                                + " -Dmaven.compiler.fork=true",
+                                + " -Dmaven.compiler.fork=true -DlastModGranularityMs=" + Integer.MIN_VALUE,
                         jar)
                 : this;
     }

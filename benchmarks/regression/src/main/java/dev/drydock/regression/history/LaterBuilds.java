@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.stream.Stream;
 
 /** A benchmark that fails or is skipped saves no result, so only the other benchmarks show that it lacks one. */
 final class LaterBuilds {
@@ -40,8 +41,7 @@ final class LaterBuilds {
      */
     Optional<String> after(Benchmark job) {
         BitSet own = measured.get(job);
-        BitSet related = new BitSet();
-        measured.values().stream().filter(own::intersects).forEach(related::or);
+        BitSet related = related(own);
         Optional<String> first = Optional.empty();
         int passed = -1;
         for (int at = related.length() - 1; at >= 0; at = related.previousSetBit(at - 1)) {
@@ -53,5 +53,32 @@ final class LaterBuilds {
             }
         }
         return first;
+    }
+
+    /** Lists builds that a job lacks between the two of a step, and that may therefore have caused it. */
+    Stream<String> withinSteps(BenchmarkHistory job) {
+        BitSet own = measured.get(job.benchmark());
+        BitSet lacking = related(own);
+        lacking.andNot(own);
+        return job.curves().stream()
+                .flatMap(curve -> curve.steps().stream()
+                        .flatMap(step -> between(
+                                lacking,
+                                curve.before(step).build(),
+                                curve.since(step).build())))
+                .distinct();
+    }
+
+    private Stream<String> between(BitSet among, String before, String since) {
+        int first = among.nextSetBit(numbers.getOrDefault(before, -1) + 1);
+        return first >= 0 && first < numbers.getOrDefault(since, -1)
+                ? Stream.of(builds.get(first).getKey())
+                : Stream.empty();
+    }
+
+    private BitSet related(BitSet own) {
+        BitSet related = new BitSet();
+        measured.values().stream().filter(own::intersects).forEach(related::or);
+        return related;
     }
 }

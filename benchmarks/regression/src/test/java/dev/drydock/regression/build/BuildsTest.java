@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.zip.ZipEntry;
@@ -544,69 +543,10 @@ class BuildsTest {
         assertThat(repository.notes())
                 .filteredOn(note -> note.contains("did not write " + older))
                 .hasSize(6);
-    }
 
-    /** The project in bench/ may depend on lib/, and has a parent in base/. A fixture has the name of another dependency. */
-    @ParameterizedTest
-    @CsvSource({
-        "<artifactId>lib</artifactId>, '', 2",
-        "'', <artifactId>lib</artifactId>, 2",
-        "<artifactId>lib</artifactId>, <module>../lib</module>, 2",
-        "<artifactId>lib</artifactId><module>../lib</module>, '', 0",
-        "<artifactId>lib</artifactId><!-- <module>../lib</module> -->, '', 2",
-        "<!-- <artifactId>lib</artifactId> -->, '', 0",
-        "<artifactId>lib</artifactId><profiles><module>../lib</module></profiles>, '', 2",
-        "<artifactId>lib</artifactId><profiles><activeByDefault/><module>../lib</module></profiles>, '', 0",
-        "<profiles><module>../lib</module></profiles>, '', 0",
-        "<artifactId>library</artifactId><artifactId>fixture</artifactId>, '', 0"
-    })
-    void aLibraryOfTheRepositoryThatIsNotBuiltIsNamedEachTime(String own, String inherited, int warnings)
-            throws Exception {
-        String parent = "<parent><artifactId>base</artifactId><relativePath>../base</relativePath></parent>";
-        Map<String, String> files = Map.of(
-                "base/pom.xml", "<artifactId>base</artifactId>" + inherited,
-                "lib/pom.xml", parent + "<artifactId>lib</artifactId>",
-                "lib/src/it/pom.xml", "<artifactId>fixture</artifactId>",
-                "bench/pom.xml", parent + "<artifactId>bench</artifactId>" + own,
-                "bench/mvnw",
-                        "mkdir -p target; cp ../bench.jar target; ! grep activeByDefault pom.xml || mkdir ../lib/target");
-        for (String name : files.keySet()) {
-            Files.createDirectories(file(name).getParent());
-            Files.writeString(file(name), files.get(name));
-        }
-        assertThat(file("bench/mvnw").toFile().setExecutable(true)).isTrue();
-        repository.commit("one");
-        Builds builds = new Builds(repository.options(file("bench"), null, null), repository.machine());
-
-        builds.baseline("HEAD");
-        builds.baseline("HEAD");
-
-        assertThat(repository.notes())
-                .filteredOn(note -> note.startsWith("warning"))
-                .hasSize(warnings)
-                .allMatch(note -> note.contains("that it depends on (lib/pom.xml)"));
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "1-SNAPSHOT, app, 1-SNAPSHOT, 1",
-        "1-SNAPSHOT, app, ${project.version}, 1",
-        "1-SNAPSHOT, lib, 2, 1",
-        "1, lib, ${project.version}, 1",
-        "1-SNAPSHOT, lib, 1-SNAPSHOT, 2",
-        "1-SNAPSHOT, lib, ${project.version}, 2",
-        "1, lib, ${lib}</version><lib>2-SNAPSHOT</lib><version>, 2"
-    })
-    void aCommitIsBuiltEachTimeIfItTakesASnapshot(String own, String artifact, String version, int built)
-            throws Exception {
-        String named = "<artifactId>%s</artifactId>\n<version>%s</version>";
-        Files.writeString(file("pom.xml"), named.formatted("app", own) + named.formatted(artifact, version));
-        repository.commit("one");
-
-        repository.builds().baseline("HEAD");
-        repository.builds().baseline("HEAD");
-
-        assertThat(repository.built()).isEqualTo(built);
+        repository.notes().clear();
+        builds("./mvnw", older).baseline("HEAD");
+        assertThat(repository.notes()).anyMatch(note -> note.contains("did not write " + older));
     }
 
     @ParameterizedTest
@@ -682,7 +622,7 @@ class BuildsTest {
                         e -> assertThat(e.choices())
                                 .contains(List.of(
                                         "--build",
-                                        "cd .. && ./mvnw -B -q -DskipTests -Dmaven.jar.forceCreation -Djar.forceCreation -DlastModGranularityMs=-2147483648 package",
+                                        "cd .. && ./mvnw -B -q -DskipTests -Dmaven.jar.forceCreation -Djar.forceCreation package",
                                         "--jar",
                                         "../other.jar")));
     }

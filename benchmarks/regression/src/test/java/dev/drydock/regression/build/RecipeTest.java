@@ -32,8 +32,7 @@ class RecipeTest {
     @Test
     void whatTheFilesSuggest() throws IOException {
         assertThat(command(with("maven", "pom.xml")))
-                .isEqualTo(
-                        "mvn -B -q -DskipTests -Dmaven.jar.forceCreation -Djar.forceCreation -DlastModGranularityMs=-2147483648 package");
+                .isEqualTo("mvn -B -q -DskipTests -Dmaven.jar.forceCreation -Djar.forceCreation package");
         assertThat(command(with("wrapper", "pom.xml", "mvnw"))).startsWith("./mvnw ");
         assertThat(command(with("gradle", "build.gradle.kts"))).isEqualTo("gradle -q jmhJar");
         assertThat(command(with("gradlew", "settings.gradle", "gradlew"))).isEqualTo("./gradlew -q jmhJar");

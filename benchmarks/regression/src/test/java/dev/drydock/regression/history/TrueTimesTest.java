@@ -482,6 +482,28 @@ class TrueTimesTest {
         }
     }
 
+    /** One of two benchmarks has no result for one commit. Both double at c9. */
+    @Test
+    void aStepIsMarkedIfASkippedCommitMayHaveCausedIt() throws IOException {
+        for (int skipped = 2; skipped < 20; skipped++) {
+            lines.clear();
+            for (int build = 1; build <= 20; build++) {
+                addDoublingAt(9, 0, build);
+                String line = lines.getLast();
+                if (build == skipped) {
+                    lines.removeLast();
+                }
+                lines.add(line.replace("A.a", "B.b"));
+            }
+            assertThat(curves().stream().flatMap(curve -> curve.doubts().stream()))
+                    .as("without c%d", skipped)
+                    .isEqualTo(
+                            skipped == 8 || skipped == 9
+                                    ? List.of(new Doubt(Doubt.Reason.MISSING, "c" + skipped))
+                                    : List.of());
+        }
+    }
+
     /**
      * Two benchmarks run on two JDKs. One JDK lags behind, and the other may skip a build. Any job of another build may come late, or twice. The jobs save to one file, or each to its own,
      * and those are joined.

@@ -1,0 +1,155 @@
+package dev.drydock.regression.build;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a build reads although git does not show it, or overlooks although git does. */
+@Tag("process")
+class BuildInputsTest {
+    private Repository repository;
+
+    @BeforeEach
+    void create(@TempDir Path place) throws IOException {
+        repository = Repository.in(place);
+    }
+
+    private Path file(String name) throws IOException {
+        Path file = repository.folder().resolve(name);
+        Files.createDirectories(file.getParent());
+        return file;
+    }
+
+    private Builds builds(String command) {
+        return new Builds(repository.options(command), repository.machine());
+    }
+
+    private static String descriptor(String coordinates) {
+        return "#Generated\r\ngroupId=%s\r\nartifactId=%s\r\nversion=%s\r\n"
+                .formatted((Object[]) coordinates.split(":"));
+    }
+
+    /** Writes a jar with benchmarks and the descriptor of an artifact. */
+    private void jarWith(String name, String coordinates) throws IOException {
+        try (ZipOutputStream jar = new ZipOutputStream(Files.newOutputStream(file(name)))) {
+            for (String entry :
+                    new String[] {"META-INF/BenchmarkList", ClassPath.JMH, "META-INF/maven/g/a/pom.properties"}) {
+                jar.putNextEntry(new ZipEntry(entry));
+                jar.write(descriptor(coordinates).getBytes(StandardCharsets.UTF_8));
+            }
+        }
+    }
+
+    /** The project in lib/ is org:lib, and its build may leave a jar or a note. A fixture has the name of another library. */
+    @ParameterizedTest
+    @CsvSource({
+        "org:lib:1, nothing, 1, 3, 3",
+        "org:lib:1, jar, 1, 0, 1",
+        "org:lib:1, note, 1, 0, 1",
+        "org:lib:1, jar, 2, 3, 3",
+        "org:lib:1, note, 2, 3, 3",
+        "org:lib:1-SNAPSHOT, jar, 1-SNAPSHOT, 0, 1",
+        "com:lib:1, nothing, 1, 0, 1",
+        "com:lib:1-SNAPSHOT, jar, 1-SNAPSHOT, 0, 3",
+        "org:fixture:1, nothing, 1, 0, 1"
+    })
+    void onlyWhatABuildHasMadeIsItsOwn(String packed, String left, String version, int warnings, int built)
+            throws Exception {
+        String parent = "<parent><groupId>org</groupId><artifactId>base</artifactId></parent>";
+        Files.writeString(
+                file("lib/pom.xml"),
+                "<!-- <groupId>com</groupId> -->" + parent
+                        + "<artifactId>lib</artifactId><dependencies><groupId>com</groupId>");
+        Files.writeString(file("lib/src/it/pom.xml"), parent + "<artifactId>fixture</artifactId>");
+        Files.writeString(file(".gitignore"), "target/");
+        jarWith("bench.jar", packed);
+        jarWith("jar", "org:lib:" + version);
+        Files.writeString(file("note"), descriptor("org:lib:" + version));
+        repository.commitAll("one");
+        String place = left.equals("jar") ? "lib.jar" : "maven-archiver/pom.properties";
+        Builds builds = builds(
+                "mkdir -p lib/target/maven-archiver; cp " + left + " lib/target/" + place + "; " + Repository.BUILD);
+
+        builds.baseline("HEAD");
+        builds.baseline("HEAD");
+        builds.current();
+
+        assertThat(repository.built()).isEqualTo(built);
+        assertThat(repository.notes())
+                .filteredOn(note -> note.startsWith("warning"))
+                .hasSize(warnings)
+                .allMatch(note -> note.contains("(1 of lib/pom.xml)"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1-SNAPSHOT | app | 1-SNAPSHOT                                     | 1
+            1-SNAPSHOT | app | ${project.version}                             | 1
+            1-SNAPSHOT | lib | 2                                              | 1
+            1          | lib | ${project.version}                             | 1
+            1-SNAPSHOT | lib | 1-SNAPSHOT                                     | 2
+            1-SNAPSHOT | lib | ${project.version}                             | 2
+            1          | lib | ${lib}</version><lib>2-SNAPSHOT</lib><version> | 2
+            1          | lib | ${lib}</version><lib>[2.0,)</lib><version>     | 2
+            1          | lib | (,1.0],[1.2,2.0)                               | 2
+            1          | lib | RELEASE                                        | 2
+            1          | lib | [2.0]                                          | 1
+            1          | lib | 2</version><jdk>[9,)</jdk><version>            | 1
+            1          | lib | 2</version><rules><version>[3.9,)</rules>      | 1
+            1          | lib | 2<!-- 3-SNAPSHOT -->                           | 1
+            """)
+    void aCommitIsBuiltEachTimeIfALibraryMayChange(String own, String artifact, String version, int built)
+            throws Exception {
+        String named = "<artifactId>%s</artifactId>\n<version>%s</version>";
+        Files.writeString(file("pom.xml"), named.formatted("app", own) + named.formatted(artifact, version));
+        repository.commit("one");
+
+        repository.builds().baseline("HEAD");
+        repository.builds().baseline("HEAD");
+
+        assertThat(repository.built()).isEqualTo(built);
+    }
+
+    /** The build compares dates, like make. Either the file has arrived with its old date, or its folder. */
+    @ParameterizedTest
+    @CsvSource({"in/bench.jar", "in"})
+    void aRestoredFileIsBuiltAndKeepsItsDate(String restored) throws Exception {
+        Builds builds = builds(
+                "mkdir -p target; [ target/benchmarks.jar -nt in/bench.jar ] || cp in/bench.jar target/benchmarks.jar");
+        Repository.jar(file("in/bench.jar"), "one");
+        repository.commit("one");
+        Repository.jar(file("in/bench.jar"), "two");
+        Repository.jar(file("target/benchmarks.jar"), "one");
+        long edited = file("in/bench.jar").toFile().lastModified();
+        Files.setLastModifiedTime(file("in/bench.jar"), FileTime.fromMillis(edited - 20));
+        Files.setLastModifiedTime(file(restored), FileTime.fromMillis(0));
+        FileTime date = Files.getLastModifiedTime(file("in/bench.jar"));
+
+        assertThat(Jars.text(builds.current().classPath().getFirst(), ClassPath.JMH))
+                .isEqualTo("two");
+        assertThat(Files.getLastModifiedTime(file("in/bench.jar"))).isEqualTo(date);
+    }
+
+    @Test
+    void aRestoredFileThatIsEditedDuringTheBuildKeepsItsNewDate() throws Exception {
+        Files.setLastModifiedTime(Files.writeString(file("notes"), "one"), FileTime.fromMillis(0));
+        repository.commit("one");
+
+        builds("touch -t 209901010000 notes; " + Repository.BUILD).current();
+
+        assertThat(Files.getLastModifiedTime(file("notes")))
+                .isGreaterThan(Files.getLastModifiedTime(file("bench.jar")));
+    }
+}
