@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Finds the jar with benchmarks after a build. */
@@ -25,7 +26,9 @@ final class BenchmarkJars {
             " \"Write your first benchmark\" in Drydock's docs/regressions.md shows how to build such a jar,"
                     + " also from benchmarks in src/test/java.";
 
-    private static final Set<String> SKIPPED = Set.of("node_modules", "src");
+    /** The ends of folders with caches, fixtures and unpacked libraries. Modules may be in src too. */
+    private static final Pattern SKIPPED =
+            Pattern.compile(".*/(\\.[^/]*|node_modules)|META-INF/maven|src/(main|test|it|jmh)");
 
     private BenchmarkJars() {}
 
@@ -138,8 +141,9 @@ final class BenchmarkJars {
             Files.walkFileTree(folder, new SimpleFileVisitor<>() {
                 @Override
                 public FileVisitResult preVisitDirectory(Path each, BasicFileAttributes attributes) {
-                    String name = each.getFileName().toString();
-                    return !each.equals(folder) && (name.startsWith(".") || SKIPPED.contains(name))
+                    return !each.equals(folder)
+                                    && SKIPPED.matcher(each.getParent().getFileName() + "/" + each.getFileName())
+                                            .matches()
                             ? FileVisitResult.SKIP_SUBTREE
                             : FileVisitResult.CONTINUE;
                 }

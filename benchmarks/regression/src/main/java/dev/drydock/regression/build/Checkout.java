@@ -175,8 +175,7 @@ record Checkout(Path top, Git git) {
         return newerThan(file, checkout -> Stream.concat(checkout.sources(), checkout.possibleInputs()));
     }
 
-    /** Lists the tracked files and the new sources. */
-    Stream<String> sources() {
+    private Stream<String> sources() {
         return Stream.concat(
                 Submodules.collect(
                                 top,

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -33,8 +34,9 @@ final class PackedLibraries {
     /**
      * @param top the folder whose projects may have made an artifact
      * @param jars the result of the build
+     * @param current accepts the jars of modules that this build has made or checked
      */
-    PackedLibraries(Path top, List<Path> jars) {
+    PackedLibraries(Path top, List<Path> jars, Predicate<Path> current) {
         this.top = top;
         this.projects =
                 BenchmarkJars.files(top, "pom.xml"::equals).stream().collect(Collectors.groupingBy(Poms::nameOf));
@@ -48,10 +50,19 @@ final class PackedLibraries {
         this.taken = jars.stream()
                 .flatMap(jar -> in(jar).stream())
                 .distinct()
-                .filter(artifact -> !archived.contains(artifact))
                 .filter(artifact -> poms(artifact).stream()
-                        .noneMatch(pom -> isLatest(artifact, outputs.getOrDefault(pom, List.of()))))
+                        .noneMatch(pom -> latest(artifact, outputs.getOrDefault(pom, List.of()))
+                                .map(jar -> current.test(jar) && in(jar).contains(artifact))
+                                // A module may write its jar elsewhere.
+                                .orElseGet(() -> archived.contains(artifact))))
                 .toList();
+    }
+
+    /** Returns true if no source of a module is newer than a jar in its output folder. */
+    static boolean isUpToDate(Path jar) {
+        long written = jar.toFile().lastModified();
+        return BenchmarkJars.files(jar.getParent().resolveSibling("src").resolve("main"), _ -> true).stream()
+                .allMatch(source -> source.toFile().lastModified() <= written);
     }
 
     /** Lists those that have a project in the folder, as in {@code 1.0 of lib/pom.xml}. */
@@ -70,15 +81,11 @@ final class PackedLibraries {
         return projects.getOrDefault(artifact.name(), List.of());
     }
 
-    /** For plugins that leave no note of what they archived. The output may still have jars of earlier versions. */
-    private static boolean isLatest(Artifact artifact, List<Path> output) {
-        Predicate<Artifact> namesake = other -> other.name().equals(artifact.name());
+    /** Finds the newest jar with any version of an artifact. */
+    private static Optional<Path> latest(Artifact artifact, List<Path> output) {
         return output.stream()
-                .sorted(Comparator.comparingLong(jar -> -jar.toFile().lastModified()))
-                .flatMap(jar -> in(jar).stream())
-                .filter(namesake)
-                .limit(1)
-                .anyMatch(artifact::equals);
+                .filter(jar -> in(jar).stream().anyMatch(other -> other.name().equals(artifact.name())))
+                .max(Comparator.comparingLong(jar -> jar.toFile().lastModified()));
     }
 
     private static List<Artifact> in(Path jar) {

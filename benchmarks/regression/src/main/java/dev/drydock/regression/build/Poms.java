@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -27,7 +28,7 @@ final class Poms {
 
     /** A version or a property that is a range, or names the newest version. */
     private static final Pattern OPEN =
-            Pattern.compile("<(?!jdk>)[\\w.-]+>([\\[(][\\w.-]*, ?[\\w.-]*[\\])][^<]*|LATEST|RELEASE)<");
+            Pattern.compile("<(?!jdk>)[\\w.-]+>\\s*([\\[(][^<,]*,[^<]*[\\])]|LATEST|RELEASE)\\s*<");
 
     /** The enforcer's ranges are those of tools. */
     private static final Pattern RULES = Pattern.compile("<rules>.*?</rules>", Pattern.DOTALL);
@@ -52,6 +53,11 @@ final class Poms {
         // The parent's group comes last, because it is only the default.
         Matcher group = GROUP.matcher(PARENT.matcher(head).replaceFirst("") + head);
         return (group.find() ? group.group(1).strip() : "") + ":" + artifactOf(read(pom));
+    }
+
+    /** Returns the folders of all modules. */
+    List<Path> modules() {
+        return built.keySet().stream().map(Path::getParent).toList();
     }
 
     boolean builds(Path folder) {

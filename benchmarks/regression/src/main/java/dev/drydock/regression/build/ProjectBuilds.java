@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Builds a project in its current state or at one of its commits. */
 final class ProjectBuilds {
@@ -93,17 +94,14 @@ final class ProjectBuilds {
     private Kept inPlace(Path folder) throws IOException {
         String name = shown(folder);
         String log = "current-" + BuildCache.checksum(folder.toString()).substring(0, 8);
+        Path top = project.checkout().map(Checkout::top).orElse(folder);
+        Map<Path, String> before = BenchmarkJars.present(top);
         Instant start = Instant.now();
-        // Drydock's launcher would take new dates for edits.
-        Optional<Cleanup> dates =
-                project.checkout().filter(_ -> !Recipe.isDrydock(folder)).map(RestoredFiles::renew);
-        List<Path> jars;
-        try {
-            jars = make(name, log, folder, named().map(this::absolute), kept.log(log + ".pid"), options.notes());
-        } finally {
-            dates.ifPresent(Cleanup::close);
-        }
-        libraries(name, project.checkout().map(Checkout::top).orElse(folder), jars, options.notes());
+        List<Path> jars = make(name, log, folder, named().map(this::absolute), kept.log(log + ".pid"), options.notes());
+        // The usual build writes the jar of each module that it builds. The user's may skip those that are up to date.
+        Predicate<Path> current = jar -> BenchmarkJars.isWritten(jar, before)
+                || ((options.command().isPresent() || Recipe.isDrydock(folder)) && PackedLibraries.isUpToDate(jar));
+        warnOfInstalled(name, new PackedLibraries(top, jars, current), options.notes());
         Path newest = ClassPath.newest(jars);
         if (Files.getLastModifiedTime(newest).toInstant().isBefore(start)) {
             // An incremental build rightly ignores many other files, unless it has written another jar.
@@ -171,22 +169,20 @@ final class ProjectBuilds {
         List<Path> jars = make(name, key, folder, jar, pid, warn);
         jar.filter(named -> committed.containsKey(named) && !BenchmarkJars.isWritten(named, committed))
                 .ifPresent(named -> warn.accept(unwritten(name, folder.relativize(named))));
-        PackedLibraries libraries = libraries(name, top, jars, warn);
+        PackedLibraries libraries = new PackedLibraries(top, jars, _ -> true);
+        warnOfInstalled(name, libraries, warn);
         // A cached build would lose its warnings, and keep outdated libraries.
         return warnings.isEmpty() && !libraries.hasSnapshots() && !new Poms(folder).hasOpenVersions()
                 ? kept.storeCommit(key, jars)
                 : kept.copy(jars);
     }
 
-    /** Warns of those that could have been built from the same checkout. */
-    private static PackedLibraries libraries(String name, Path top, List<Path> jars, Consumer<String> warn) {
-        PackedLibraries libraries = new PackedLibraries(top, jars);
+    private static void warnOfInstalled(String name, PackedLibraries libraries, Consumer<String> warn) {
         if (!libraries.ofOwnProjects().isEmpty()) {
             warn.accept("warning: the build of " + name + " has installed jars in place of this repository's sources ("
                     + ListText.first(libraries.ofOwnProjects(), EXAMPLES, ", ")
                     + "). To compare the sources, depend on their version, and build them as modules or with --build.");
         }
-        return libraries;
     }
 
     private static String unwritten(String name, Path jar) {
@@ -200,7 +196,7 @@ final class ProjectBuilds {
         Path script = kept.log(key + ".gradle");
         Recipe recipe = options.command().isPresent()
                 ? recipe(folder, name)
-                : recipe(folder, name).rewriting(script);
+                : recipe(folder, name).afresh(folder, script);
         Map<Path, String> before = BenchmarkJars.present(folder);
         Path log = kept.log(key + ".log");
         options.notes().accept("Building " + name + " ...");

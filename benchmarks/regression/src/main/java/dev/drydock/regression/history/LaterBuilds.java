@@ -55,18 +55,21 @@ final class LaterBuilds {
         return first;
     }
 
-    /** Lists builds that a job lacks between the two of a step, and that may therefore have caused it. */
-    Stream<String> withinSteps(BenchmarkHistory job) {
+    /** Doubts each step that has a build between its two which the job lacks, and which may have caused it. */
+    BenchmarkHistory doubted(BenchmarkHistory job) {
         BitSet own = measured.get(job.benchmark());
         BitSet lacking = related(own);
         lacking.andNot(own);
-        return job.curves().stream()
-                .flatMap(curve -> curve.steps().stream()
+        List<Curve> curves = job.curves().stream()
+                .map(curve -> curve.with(curve.steps().stream()
                         .flatMap(step -> between(
                                 lacking,
                                 curve.before(step).build(),
-                                curve.since(step).build())))
-                .distinct();
+                                curve.since(step).build()))
+                        .map(build -> new Doubt(Doubt.Reason.MISSING, build))
+                        .toList()))
+                .toList();
+        return new BenchmarkHistory(job.benchmark(), curves, job.perEvent(), job.unchecked());
     }
 
     private Stream<String> between(BitSet among, String before, String since) {

@@ -73,14 +73,13 @@ public record ResultHistory(
             Benchmark branch, List<SavedResult> own, Places places, LaterBuilds later, double margin) {
         Places.Placed placed = places.of(own);
         BenchmarkHistory history = new ResultSeries(branch, own, placed.places()).history(margin);
-        Stream<Doubt> missing = Stream.concat(later.withinSteps(history), later.after(branch).stream())
-                .distinct()
-                .map(build -> new Doubt(Reason.MISSING, build));
+        Stream<Doubt> stopped = later.after(branch).stream().map(build -> new Doubt(Reason.MISSING, build));
         Stream<Doubt> unordered = placed.rivals().stream()
                 .filter(rival -> !new ResultSeries(branch, own, rival.places())
                         .history(margin)
                         .blamesLike(history))
                 .map(rival -> new Doubt(Reason.UNORDERED, rival.build()));
-        return history.with(Stream.concat(missing, unordered.limit(1)).toList());
+        return later.doubted(history)
+                .with(Stream.concat(stopped, unordered.limit(1)).toList());
     }
 }

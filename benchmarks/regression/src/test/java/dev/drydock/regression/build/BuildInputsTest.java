@@ -11,7 +11,6 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -104,6 +103,7 @@ class BuildInputsTest {
             1          | lib | ${lib}</version><lib>2-SNAPSHOT</lib><version> | 2
             1          | lib | ${lib}</version><lib>[2.0,)</lib><version>     | 2
             1          | lib | (,1.0],[1.2,2.0)                               | 2
+            1          | lib | [${least} , 2.0)                               | 2
             1          | lib | RELEASE                                        | 2
             1          | lib | [2.0]                                          | 1
             1          | lib | 2</version><jdk>[9,)</jdk><version>            | 1
@@ -122,34 +122,54 @@ class BuildInputsTest {
         assertThat(repository.built()).isEqualTo(built);
     }
 
-    /** The build compares dates, like make. Either the file has arrived with its old date, or its folder. */
+    private Builds maven(String script) throws IOException {
+        assertThat(Files.writeString(file("mvnw"), script).toFile().setExecutable(true))
+                .isTrue();
+        return new Builds(repository.options(repository.folder(), null, null), repository.machine());
+    }
+
+    /** An earlier "mvn install" has left the library's jar and note. The user's command may have checked that jar. */
     @ParameterizedTest
-    @CsvSource({"in/bench.jar", "in"})
-    void aRestoredFileIsBuiltAndKeepsItsDate(String restored) throws Exception {
-        Builds builds = builds(
-                "mkdir -p target; [ target/benchmarks.jar -nt in/bench.jar ] || cp in/bench.jar target/benchmarks.jar");
-        Repository.jar(file("in/bench.jar"), "one");
-        repository.commit("one");
-        Repository.jar(file("in/bench.jar"), "two");
-        Repository.jar(file("target/benchmarks.jar"), "one");
-        long edited = file("in/bench.jar").toFile().lastModified();
-        Files.setLastModifiedTime(file("in/bench.jar"), FileTime.fromMillis(edited - 20));
-        Files.setLastModifiedTime(file(restored), FileTime.fromMillis(0));
-        FileTime date = Files.getLastModifiedTime(file("in/bench.jar"));
+    @CsvSource({"false, false, 1", "true, false, 0", "true, true, 1"})
+    void whatAnEarlierBuildHasLeftIsNotItsOwn(boolean command, boolean edited, int warnings) throws Exception {
+        Files.writeString(file("pom.xml"), "");
+        Files.writeString(file("lib/pom.xml"), "<groupId>org</groupId><artifactId>lib</artifactId>");
+        Files.writeString(file("lib/src/main/java/Lib.java"), "");
+        Files.writeString(file("lib/target/maven-archiver/pom.properties"), descriptor("org:lib:1"));
+        Files.copy(file("lib/pom.xml"), file("target/classes/META-INF/maven/org/lib/pom.xml"));
+        jarWith("lib/target/lib.jar", "org:lib:1");
+        jarWith("bench.jar", "org:lib:1");
+        Files.setLastModifiedTime(
+                file(edited ? "lib/target/lib.jar" : "lib/src/main/java/Lib.java"), FileTime.fromMillis(0));
+        String build = "cp bench.jar target/benchmarks.jar";
+
+        (command ? builds(build) : maven(build)).current();
+
+        assertThat(repository.notes())
+                .filteredOn(note -> note.startsWith("warning"))
+                .hasSize(warnings)
+                .allMatch(note -> note.contains("(1 of lib/pom.xml)"));
+    }
+
+    /** Like old plugins, the build makes only what is missing. */
+    @ParameterizedTest
+    @CsvSource({
+        "src/main/java/p/A.java, classes/p/A.class",
+        "src/test/java/p/A.java, test-classes/p/A.class",
+        "src/main/resources/p/a.txt, classes/p/a.txt",
+        "src/test/resources/a.txt, test-classes/a.txt"
+    })
+    void mavenMakesEverySourceOfAModuleAgain(String source, String output) throws Exception {
+        Files.writeString(file("pom.xml"), "<module>src/app</module>");
+        Files.writeString(file("src/app/pom.xml"), "");
+        Repository.jar(file("src/app/" + source), "two");
+        Repository.jar(file("src/app/target/" + output), "one");
+        Path unpacked = Files.writeString(file("src/app/target/" + output).resolveSibling("Unpacked.class"), "");
+        Builds builds =
+                maven("cd src/app/target; [ -e %2$s ] || cp ../%1$s %2$s; cp %2$s app.jar".formatted(source, output));
 
         assertThat(Jars.text(builds.current().classPath().getFirst(), ClassPath.JMH))
                 .isEqualTo("two");
-        assertThat(Files.getLastModifiedTime(file("in/bench.jar"))).isEqualTo(date);
-    }
-
-    @Test
-    void aRestoredFileThatIsEditedDuringTheBuildKeepsItsNewDate() throws Exception {
-        Files.setLastModifiedTime(Files.writeString(file("notes"), "one"), FileTime.fromMillis(0));
-        repository.commit("one");
-
-        builds("touch -t 209901010000 notes; " + Repository.BUILD).current();
-
-        assertThat(Files.getLastModifiedTime(file("notes")))
-                .isGreaterThan(Files.getLastModifiedTime(file("bench.jar")));
+        assertThat(unpacked).exists();
     }
 }

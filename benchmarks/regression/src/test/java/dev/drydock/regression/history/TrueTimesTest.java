@@ -495,7 +495,9 @@ class TrueTimesTest {
                 }
                 lines.add(line.replace("A.a", "B.b"));
             }
-            assertThat(curves().stream().flatMap(curve -> curve.doubts().stream()))
+            assertThat(curves().stream()
+                            .flatMap(curve -> curve.doubts().stream())
+                            .distinct())
                     .as("without c%d", skipped)
                     .isEqualTo(
                             skipped == 8 || skipped == 9
