@@ -25,6 +25,21 @@ final class MavenOutputs {
         }
     }
 
+    /** Returns false if a module has Java sources that are newer than all its output. */
+    static boolean areUpToDate(Path module) {
+        Path output = module.resolve("target");
+        return !Files.isDirectory(output) || newest(output) >= newest(module.resolve("src/main/java"));
+    }
+
+    private static long newest(Path folder) {
+        return BenchmarkJars.files(
+                        folder, name -> name.endsWith(".java") || name.endsWith(".class") || name.endsWith(".jar"))
+                .stream()
+                .mapToLong(file -> file.toFile().lastModified())
+                .max()
+                .orElse(0);
+    }
+
     private static void discard(Path sources, Path output) {
         for (Path source : BenchmarkJars.files(sources, _ -> true)) {
             Path made = output.resolve(sources.relativize(source).toString().replaceFirst("\\.java$", ".class"));

@@ -9,7 +9,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -34,7 +33,7 @@ final class PackedLibraries {
     /**
      * @param top the folder whose projects may have made an artifact
      * @param jars the result of the build
-     * @param current accepts the jars of modules that this build has made or checked
+     * @param current accepts the folders of the modules whose output may be this build's
      */
     PackedLibraries(Path top, List<Path> jars, Predicate<Path> current) {
         this.top = top;
@@ -51,18 +50,10 @@ final class PackedLibraries {
                 .flatMap(jar -> in(jar).stream())
                 .distinct()
                 .filter(artifact -> poms(artifact).stream()
-                        .noneMatch(pom -> latest(artifact, outputs.getOrDefault(pom, List.of()))
-                                .map(jar -> current.test(jar) && in(jar).contains(artifact))
-                                // A module may write its jar elsewhere.
-                                .orElseGet(() -> archived.contains(artifact))))
+                        .filter(pom -> current.test(pom.getParent()))
+                        .noneMatch(pom -> archived.contains(artifact)
+                                || isLatest(artifact, outputs.getOrDefault(pom, List.of()))))
                 .toList();
-    }
-
-    /** Returns true if no source of a module is newer than a jar in its output folder. */
-    static boolean isUpToDate(Path jar) {
-        long written = jar.toFile().lastModified();
-        return BenchmarkJars.files(jar.getParent().resolveSibling("src").resolve("main"), _ -> true).stream()
-                .allMatch(source -> source.toFile().lastModified() <= written);
     }
 
     /** Lists those that have a project in the folder, as in {@code 1.0 of lib/pom.xml}. */
@@ -81,11 +72,14 @@ final class PackedLibraries {
         return projects.getOrDefault(artifact.name(), List.of());
     }
 
-    /** Finds the newest jar with any version of an artifact. */
-    private static Optional<Path> latest(Artifact artifact, List<Path> output) {
+    /** For plugins that leave no note of what they archived. The output may still have jars of earlier versions. */
+    private static boolean isLatest(Artifact artifact, List<Path> output) {
         return output.stream()
-                .filter(jar -> in(jar).stream().anyMatch(other -> other.name().equals(artifact.name())))
-                .max(Comparator.comparingLong(jar -> jar.toFile().lastModified()));
+                .sorted(Comparator.comparingLong(jar -> -jar.toFile().lastModified()))
+                .flatMap(jar -> in(jar).stream())
+                .filter(other -> other.name().equals(artifact.name()))
+                .limit(1)
+                .anyMatch(artifact::equals);
     }
 
     private static List<Artifact> in(Path jar) {

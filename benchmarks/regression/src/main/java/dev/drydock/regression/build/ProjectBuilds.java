@@ -95,12 +95,13 @@ final class ProjectBuilds {
         String name = shown(folder);
         String log = "current-" + BuildCache.checksum(folder.toString()).substring(0, 8);
         Path top = project.checkout().map(Checkout::top).orElse(folder);
-        Map<Path, String> before = BenchmarkJars.present(top);
         Instant start = Instant.now();
         List<Path> jars = make(name, log, folder, named().map(this::absolute), kept.log(log + ".pid"), options.notes());
-        // The usual build writes the jar of each module that it builds. The user's may skip those that are up to date.
-        Predicate<Path> current = jar -> BenchmarkJars.isWritten(jar, before)
-                || ((options.command().isPresent() || Recipe.isDrydock(folder)) && PackedLibraries.isUpToDate(jar));
+        // A module's output may be from an earlier "mvn install". Its jar does not tell, because a reproducible build
+        // leaves it alone.
+        Poms poms = new Poms(folder);
+        Predicate<Path> current =
+                module -> (options.command().isPresent() || poms.builds(module)) && MavenOutputs.areUpToDate(module);
         warnOfInstalled(name, new PackedLibraries(top, jars, current), options.notes());
         Path newest = ClassPath.newest(jars);
         if (Files.getLastModifiedTime(newest).toInstant().isBefore(start)) {

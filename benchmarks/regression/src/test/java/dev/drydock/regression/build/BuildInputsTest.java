@@ -128,11 +128,18 @@ class BuildInputsTest {
         return new Builds(repository.options(repository.folder(), null, null), repository.machine());
     }
 
-    /** An earlier "mvn install" has left the library's jar and note. The user's command may have checked that jar. */
+    /** An earlier "mvn install" has left the library's jar and note. A reproducible build does not write them again. */
     @ParameterizedTest
-    @CsvSource({"false, false, 1", "true, false, 0", "true, true, 1"})
-    void whatAnEarlierBuildHasLeftIsNotItsOwn(boolean command, boolean edited, int warnings) throws Exception {
-        Files.writeString(file("pom.xml"), "");
+    @CsvSource({
+        "false, false, false, 1",
+        "false, true, false, 0",
+        "false, true, true, 1",
+        "true, false, false, 0",
+        "true, false, true, 1"
+    })
+    void whatAnEarlierBuildHasLeftIsNotItsOwn(boolean command, boolean listed, boolean edited, int warnings)
+            throws Exception {
+        Files.writeString(file("pom.xml"), listed ? "<profiles><module>lib</module></profiles>" : "");
         Files.writeString(file("lib/pom.xml"), "<groupId>org</groupId><artifactId>lib</artifactId>");
         Files.writeString(file("lib/src/main/java/Lib.java"), "");
         Files.writeString(file("lib/target/maven-archiver/pom.properties"), descriptor("org:lib:1"));
