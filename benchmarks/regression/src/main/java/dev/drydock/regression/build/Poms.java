@@ -6,9 +6,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -20,20 +21,20 @@ final class Poms {
     private static final Pattern COMMENT = Pattern.compile("<!--.*?-->", Pattern.DOTALL);
     private static final Pattern PARENT = Pattern.compile("<parent>.*?</parent>", Pattern.DOTALL);
     private static final Pattern PATH = Pattern.compile("<relativePath>([^<\\x00]+)<");
-    private static final Pattern ARTIFACT = Pattern.compile("<artifactId>([^<]+)<");
-    private static final Pattern GROUP = Pattern.compile("<groupId>([^<]+)<");
 
     /** What follows a project's own coordinates, and has those of others. */
     private static final Pattern REST = Pattern.compile("<(dependenc|build>|profiles>|reporting>).*", Pattern.DOTALL);
 
-    /** A version or a property that is a range, or names the newest version. */
-    private static final Pattern OPEN =
-            Pattern.compile("<(?!jdk>)[\\w.-]+>\\s*([\\[(][^<,]*,[^<]*[\\])]|LATEST|RELEASE)\\s*<");
+    /** The coordinates of another project. */
+    private static final Pattern USED = Pattern.compile(
+            "<(?:dependency|parent|plugin)>.*?(?=</?(?:dependency|parent|plugin|configuration|executions)>)",
+            Pattern.DOTALL);
 
-    /** The enforcer's ranges are those of tools. */
-    private static final Pattern RULES = Pattern.compile("<rules>.*?</rules>", Pattern.DOTALL);
+    private static final Pattern PLUGIN = Pattern.compile("<plugin>.*?</plugin>", Pattern.DOTALL);
+    private static final Pattern PROPERTY = Pattern.compile("\\$\\{([^}]+)}");
 
-    private static final Pattern VERSIONED = Pattern.compile("<artifactId>([^<]+)</artifactId>\\s*<version>[^<]+<");
+    /** A snapshot, a range, or the newest version. */
+    private static final Pattern OPEN = Pattern.compile("SNAPSHOT|,|^(LATEST|RELEASE)$");
 
     private final Map<Path, String> built = new HashMap<>();
     private final Map<Path, String> parents = new HashMap<>();
@@ -51,13 +52,10 @@ final class Poms {
     static String nameOf(Path pom) {
         String head = REST.matcher(read(pom)).replaceFirst("");
         // The parent's group comes last, because it is only the default.
-        Matcher group = GROUP.matcher(PARENT.matcher(head).replaceFirst("") + head);
-        return (group.find() ? group.group(1).strip() : "") + ":" + artifactOf(read(pom));
-    }
-
-    /** Returns the folders of all modules. */
-    List<Path> modules() {
-        return built.keySet().stream().map(Path::getParent).toList();
+        String group = values("groupId", PARENT.matcher(head).replaceFirst("") + head)
+                .findFirst()
+                .orElse("");
+        return group + ":" + artifactOf(read(pom));
     }
 
     boolean builds(Path folder) {
@@ -69,16 +67,37 @@ final class Poms {
         Set<String> own = Stream.concat(built.values().stream(), parents.values().stream())
                 .map(Poms::artifactOf)
                 .collect(Collectors.toSet());
-        String others = VERSIONED.matcher(text()).replaceAll(each -> own.contains(each.group(1)) ? "" : "$0");
-        // A dependency on ${project.version} is a snapshot if the project is one.
-        return others.contains("SNAPSHOT")
-                || (others.contains("${project.version}") && text().contains("SNAPSHOT"))
-                || OPEN.matcher(RULES.matcher(others).replaceAll("")).find();
+        String definitions = USED.matcher(PLUGIN.matcher(text()).replaceAll("")).replaceAll("");
+        return USED.matcher(text())
+                .results()
+                .map(MatchResult::group)
+                .filter(used -> values("artifactId", used).limit(1).noneMatch(own::contains))
+                .flatMap(used -> values("version", used))
+                .anyMatch(version -> isOpen(version, definitions, new HashSet<>()));
+    }
+
+    /** A property may have a value in each module and profile. */
+    private static boolean isOpen(String version, String definitions, Set<String> seen) {
+        return OPEN.matcher(version).find()
+                || PROPERTY.matcher(version)
+                        .results()
+                        .map(property -> property.group(1).replaceFirst("^project\\.(parent\\.)?", ""))
+                        .filter(seen::add)
+                        .flatMap(name -> values(name, definitions))
+                        .anyMatch(value -> isOpen(value, definitions, seen));
+    }
+
+    private static Stream<String> values(String element, String text) {
+        return Pattern.compile("<" + Pattern.quote(element) + ">([^<]+)<")
+                .matcher(text)
+                .results()
+                .map(value -> value.group(1).strip());
     }
 
     private static String artifactOf(String text) {
-        Matcher own = ARTIFACT.matcher(PARENT.matcher(text).replaceFirst(""));
-        return own.find() ? own.group(1).strip() : "";
+        return values("artifactId", PARENT.matcher(text).replaceFirst(""))
+                .findFirst()
+                .orElse("");
     }
 
     private void addModule(Path place) {

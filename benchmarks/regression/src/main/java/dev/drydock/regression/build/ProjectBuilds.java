@@ -47,7 +47,10 @@ final class ProjectBuilds {
      */
     record Built(String name, Kept kept) {}
 
-    /** Builds the checkout in place. */
+    /**
+     * Builds the checkout in place, and leaves it to the build tool what is outdated. A full clean would delete the user's files in
+     * {@code target}. Removing some outputs, or changing dates, makes plugins with a state of their own skip steps.
+     */
     Built current() throws IOException {
         Path folder = project.folder();
         Recipe recipe = recipe(folder, folder.toString());
@@ -99,9 +102,7 @@ final class ProjectBuilds {
         List<Path> jars = make(name, log, folder, named().map(this::absolute), kept.log(log + ".pid"), options.notes());
         // A module's output may be from an earlier "mvn install". Its jar does not tell, because a reproducible build
         // leaves it alone.
-        Poms poms = new Poms(folder);
-        Predicate<Path> current =
-                module -> (options.command().isPresent() || poms.builds(module)) && MavenOutputs.areUpToDate(module);
+        Predicate<Path> current = options.command().isPresent() ? _ -> true : new Poms(folder)::builds;
         warnOfInstalled(name, new PackedLibraries(top, jars, current), options.notes());
         Path newest = ClassPath.newest(jars);
         if (Files.getLastModifiedTime(newest).toInstant().isBefore(start)) {
@@ -197,7 +198,7 @@ final class ProjectBuilds {
         Path script = kept.log(key + ".gradle");
         Recipe recipe = options.command().isPresent()
                 ? recipe(folder, name)
-                : recipe(folder, name).afresh(folder, script);
+                : recipe(folder, name).rewriting(script);
         Map<Path, String> before = BenchmarkJars.present(folder);
         Path log = kept.log(key + ".log");
         options.notes().accept("Building " + name + " ...");

@@ -75,11 +75,8 @@ record Recipe(String command, Optional<Path> jar) {
                 : this;
     }
 
-    /** Prepares a build that writes its jars again. For Maven it discards outputs, and for Gradle it writes an init script. */
-    Recipe afresh(Path folder, Path script) throws IOException {
-        if (command.contains(MAVEN_GOAL)) {
-            MavenOutputs.discard(folder);
-        }
+    /** Returns this build with an init script that makes Gradle write its jars again, if it is Gradle's. Writes that script. */
+    Recipe rewriting(Path script) throws IOException {
         if (!command.endsWith(GRADLE_TASK)) {
             return this;
         }

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -94,26 +93,31 @@ class BuildInputsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            1-SNAPSHOT | app | 1-SNAPSHOT                                     | 1
-            1-SNAPSHOT | app | ${project.version}                             | 1
-            1-SNAPSHOT | lib | 2                                              | 1
-            1          | lib | ${project.version}                             | 1
-            1-SNAPSHOT | lib | 1-SNAPSHOT                                     | 2
-            1-SNAPSHOT | lib | ${project.version}                             | 2
-            1          | lib | ${lib}</version><lib>2-SNAPSHOT</lib><version> | 2
-            1          | lib | ${lib}</version><lib>[2.0,)</lib><version>     | 2
-            1          | lib | (,1.0],[1.2,2.0)                               | 2
-            1          | lib | [${least} , 2.0)                               | 2
-            1          | lib | RELEASE                                        | 2
-            1          | lib | [2.0]                                          | 1
-            1          | lib | 2</version><jdk>[9,)</jdk><version>            | 1
-            1          | lib | 2</version><rules><version>[3.9,)</rules>      | 1
-            1          | lib | 2<!-- 3-SNAPSHOT -->                           | 1
+            1-SNAPSHOT  | app | 1-SNAPSHOT           | 1          | 1
+            1-SNAPSHOT  | app | ${project.version}   | 1          | 1
+            1-SNAPSHOT  | lib | 2                    | 1          | 1
+            ${other}    | lib | 2                    | 1-SNAPSHOT | 1
+            1           | lib | ${project.version}   | 1-SNAPSHOT | 1
+            1           | lib | [2.0]                | [9,)       | 1
+            1           | lib | 2<!-- 3-SNAPSHOT --> | 1          | 1
+            1           | lib | 2.0.RELEASE          | 1          | 1
+            1           | lib | ${other}             | ${other}   | 1
+            1-SNAPSHOT  | lib | 1-SNAPSHOT           | 1          | 2
+            1-SNAPSHOT  | lib | ${project.version}   | 1          | 2
+            ${other}    | lib | ${project.version}   | 1-SNAPSHOT | 2
+            1           | lib | ${other}             | 2-SNAPSHOT | 2
+            1           | lib | ${other}             | [2.0,)     | 2
+            1           | lib | (,1.0],[1.2,2.0)     | 1          | 2
+            1           | lib | [${other} , 2.0)     | 1          | 2
+            1           | lib | RELEASE              | 1          | 2
             """)
-    void aCommitIsBuiltEachTimeIfALibraryMayChange(String own, String artifact, String version, int built)
-            throws Exception {
-        String named = "<artifactId>%s</artifactId>\n<version>%s</version>";
-        Files.writeString(file("pom.xml"), named.formatted("app", own) + named.formatted(artifact, version));
+    void aCommitIsBuiltEachTimeIfALibraryMayChange(
+            String own, String artifact, String version, String property, int built) throws Exception {
+        Files.writeString(file("pom.xml"), """
+                <artifactId>app</artifactId><packaging>jar</packaging><version>%s</version><properties><other>%s</other></properties>
+                <dependency><artifactId>%s</artifactId><scope>test</scope><version> %s </version></dependency>
+                <plugin><artifactId>enforcer</artifactId><configuration><version>[3.9,)</version></configuration></plugin>
+                """.formatted(own, property, artifact, version));
         repository.commit("one");
 
         repository.builds().baseline("HEAD");
@@ -130,24 +134,14 @@ class BuildInputsTest {
 
     /** An earlier "mvn install" has left the library's jar and note. A reproducible build does not write them again. */
     @ParameterizedTest
-    @CsvSource({
-        "false, false, false, 1",
-        "false, true, false, 0",
-        "false, true, true, 1",
-        "true, false, false, 0",
-        "true, false, true, 1"
-    })
-    void whatAnEarlierBuildHasLeftIsNotItsOwn(boolean command, boolean listed, boolean edited, int warnings)
-            throws Exception {
-        Files.writeString(file("pom.xml"), listed ? "<profiles><module>lib</module></profiles>" : "");
-        Files.writeString(file("lib/pom.xml"), "<groupId>org</groupId><artifactId>lib</artifactId>");
-        Files.writeString(file("lib/src/main/java/Lib.java"), "");
-        Files.writeString(file("lib/target/maven-archiver/pom.properties"), descriptor("org:lib:1"));
-        Files.copy(file("lib/pom.xml"), file("target/classes/META-INF/maven/org/lib/pom.xml"));
-        jarWith("lib/target/lib.jar", "org:lib:1");
+    @CsvSource({"false, false, 1", "false, true, 0", "true, false, 0"})
+    void whatAnEarlierBuildHasLeftIsNotItsOwn(boolean command, boolean listed, int warnings) throws Exception {
+        Files.writeString(file("pom.xml"), listed ? "<module>src/lib</module>" : "");
+        Files.writeString(file("src/lib/pom.xml"), "<groupId>org</groupId><artifactId>lib</artifactId>");
+        Files.writeString(file("src/lib/target/maven-archiver/pom.properties"), descriptor("org:lib:1"));
+        Files.copy(file("src/lib/pom.xml"), file("target/classes/META-INF/maven/org/lib/pom.xml"));
+        jarWith("src/lib/target/lib.jar", "org:lib:1");
         jarWith("bench.jar", "org:lib:1");
-        Files.setLastModifiedTime(
-                file(edited ? "lib/target/lib.jar" : "lib/src/main/java/Lib.java"), FileTime.fromMillis(0));
         String build = "cp bench.jar target/benchmarks.jar";
 
         (command ? builds(build) : maven(build)).current();
@@ -155,28 +149,6 @@ class BuildInputsTest {
         assertThat(repository.notes())
                 .filteredOn(note -> note.startsWith("warning"))
                 .hasSize(warnings)
-                .allMatch(note -> note.contains("(1 of lib/pom.xml)"));
-    }
-
-    /** Like old plugins, the build makes only what is missing. */
-    @ParameterizedTest
-    @CsvSource({
-        "src/main/java/p/A.java, classes/p/A.class",
-        "src/test/java/p/A.java, test-classes/p/A.class",
-        "src/main/resources/p/a.txt, classes/p/a.txt",
-        "src/test/resources/a.txt, test-classes/a.txt"
-    })
-    void mavenMakesEverySourceOfAModuleAgain(String source, String output) throws Exception {
-        Files.writeString(file("pom.xml"), "<module>src/app</module>");
-        Files.writeString(file("src/app/pom.xml"), "");
-        Repository.jar(file("src/app/" + source), "two");
-        Repository.jar(file("src/app/target/" + output), "one");
-        Path unpacked = Files.writeString(file("src/app/target/" + output).resolveSibling("Unpacked.class"), "");
-        Builds builds =
-                maven("cd src/app/target; [ -e %2$s ] || cp ../%1$s %2$s; cp %2$s app.jar".formatted(source, output));
-
-        assertThat(Jars.text(builds.current().classPath().getFirst(), ClassPath.JMH))
-                .isEqualTo("two");
-        assertThat(unpacked).exists();
+                .allMatch(note -> note.contains("(1 of src/lib/pom.xml)"));
     }
 }
