@@ -77,7 +77,7 @@ stop_lanes() {
 
 # summary STATUS [WHAT RAN...]
 summary() {
-  printf '\n=== Elapsed time and processor time; up to five parts run at once\n'
+  printf '\n=== Elapsed time and processor time; up to four parts run at once\n'
   cat "$work/times"
   if [ "$1" = 0 ]; then
     printf '\nPassed%s, in %d min %d s\n' "${2:+: ${*:2}}" $((SECONDS / 60)) $((SECONDS % 60))
