@@ -3,6 +3,7 @@ package dev.drydock.regression.build;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
 import dev.drydock.regression.Build;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -26,9 +27,10 @@ final class BenchmarkJars {
             " \"Write your first benchmark\" in Drydock's docs/regressions.md shows how to build such a jar,"
                     + " also from benchmarks in src/test/java.";
 
-    /** The ends of folders with caches, fixtures and unpacked libraries. Modules may be in src too. */
-    private static final Pattern SKIPPED =
-            Pattern.compile(".*/(\\.[^/]*|node_modules)|META-INF/maven|src/(main|test|it|jmh)");
+    private static final Pattern CACHES = Pattern.compile("(.*/)?(\\.[^/]*|node_modules|META-INF/maven)");
+
+    /** They may have fixtures. Modules may be in src too, even under these names. */
+    private static final Pattern SOURCES = Pattern.compile("(.*/)?src/(main|test|it|jmh)");
 
     private BenchmarkJars() {}
 
@@ -67,7 +69,7 @@ final class BenchmarkJars {
         }
         List<Path> written =
                 present.stream().filter(jar -> isWritten(jar, before)).toList();
-        // A reproducible build leaves a shaded jar as it is if nothing has changed, but writes its module's own jar.
+        // A reproducible build may leave an identical jar alone, and write only others beside it.
         Set<Path> outputs = written.stream().map(Path::getParent).collect(Collectors.toSet());
         List<Path> candidates =
                 preferring(preferring(withJmh, written::contains), jar -> outputs.contains(jar.getParent()));
@@ -134,6 +136,10 @@ final class BenchmarkJars {
         return files(folder, name -> name.endsWith(".jar") && !name.startsWith("original-"));
     }
 
+    private static boolean isModule(Path inner, Path project) {
+        return Files.exists(inner.resolve("pom.xml")) && new Poms(project).builds(inner);
+    }
+
     /** Finds files by their name, outside of sources and hidden folders. */
     static List<Path> files(Path folder, Predicate<String> wanted) {
         List<Path> files = new ArrayList<>();
@@ -141,9 +147,9 @@ final class BenchmarkJars {
             Files.walkFileTree(folder, new SimpleFileVisitor<>() {
                 @Override
                 public FileVisitResult preVisitDirectory(Path each, BasicFileAttributes attributes) {
-                    return !each.equals(folder)
-                                    && SKIPPED.matcher(each.getParent().getFileName() + "/" + each.getFileName())
-                                            .matches()
+                    String path = folder.relativize(each).toString().replace(File.separatorChar, '/');
+                    return CACHES.matcher(path).matches()
+                                    || (SOURCES.matcher(path).matches() && !isModule(each, folder))
                             ? FileVisitResult.SKIP_SUBTREE
                             : FileVisitResult.CONTINUE;
                 }

@@ -40,7 +40,6 @@ final class PackedLibraries {
         this.projects =
                 BenchmarkJars.files(top, "pom.xml"::equals).stream().collect(Collectors.groupingBy(Poms::nameOf));
         Map<Path, List<Path>> outputs = BenchmarkJars.jars(top).stream()
-                .filter(jar -> jar.getNameCount() > 1)
                 .collect(Collectors.groupingBy(jar -> jar.getParent().resolveSibling("pom.xml")));
         List<Artifact> archived = BenchmarkJars.files(top, "pom.properties"::equals).stream()
                 .filter(file -> file.getParent().endsWith("maven-archiver"))

@@ -27,14 +27,15 @@ final class Poms {
 
     /** The coordinates of another project. */
     private static final Pattern USED = Pattern.compile(
-            "<(?:dependency|parent|plugin)>.*?(?=</?(?:dependency|parent|plugin|configuration|executions)>)",
+            "<(?:%1$s)>.*?(?=</?(?:%1$s|configuration|executions)>)"
+                    .formatted("dependency|parent|plugin|path|annotationProcessorPath|artifactItem"),
             Pattern.DOTALL);
 
     private static final Pattern PLUGIN = Pattern.compile("<plugin>.*?</plugin>", Pattern.DOTALL);
     private static final Pattern PROPERTY = Pattern.compile("\\$\\{([^}]+)}");
 
-    /** A snapshot, a range, or the newest version. */
-    private static final Pattern OPEN = Pattern.compile("SNAPSHOT|,|^(LATEST|RELEASE)$");
+    /** A range, or the newest version. */
+    private static final Pattern NEWEST = Pattern.compile(",|^(LATEST|RELEASE)$");
 
     private final Map<Path, String> built = new HashMap<>();
     private final Map<Path, String> parents = new HashMap<>();
@@ -52,10 +53,16 @@ final class Poms {
     static String nameOf(Path pom) {
         String head = REST.matcher(read(pom)).replaceFirst("");
         // The parent's group comes last, because it is only the default.
-        String group = values("groupId", PARENT.matcher(head).replaceFirst("") + head)
-                .findFirst()
-                .orElse("");
-        return group + ":" + artifactOf(read(pom));
+        String name = nameIn(PARENT.matcher(head).replaceFirst("") + head);
+        return PROPERTY.matcher(name)
+                .replaceAll(property -> Matcher.quoteReplacement(values(key(property), head + new Poms(pom).text())
+                        .findFirst()
+                        .orElse("")));
+    }
+
+    private static String nameIn(String text) {
+        return values("groupId", text).findFirst().orElse("") + ":"
+                + values("artifactId", text).findFirst().orElse("");
     }
 
     boolean builds(Path folder) {
@@ -64,27 +71,37 @@ final class Poms {
 
     /** Returns true if the build may take a snapshot or the newest of a range, so that the same commit can give other jars tomorrow. */
     boolean hasOpenVersions() {
-        Set<String> own = Stream.concat(built.values().stream(), parents.values().stream())
-                .map(Poms::artifactOf)
+        Set<String> own = Stream.concat(built.keySet().stream(), parents.keySet().stream())
+                .map(Poms::nameOf)
                 .collect(Collectors.toSet());
         String definitions = USED.matcher(PLUGIN.matcher(text()).replaceAll("")).replaceAll("");
-        return USED.matcher(text())
-                .results()
-                .map(MatchResult::group)
-                .filter(used -> values("artifactId", used).limit(1).noneMatch(own::contains))
-                .flatMap(used -> values("version", used))
-                .anyMatch(version -> isOpen(version, definitions, new HashSet<>()));
+        return USED.matcher(text()).results().map(MatchResult::group).anyMatch(used -> {
+            String name = nameIn(used);
+            // As in ${project.groupId}.
+            boolean isOwn = name.startsWith("${project.")
+                    ? own.stream().anyMatch(each -> each.endsWith(name.substring(name.indexOf(':'))))
+                    : own.contains(name);
+            return values("version", used)
+                    .flatMap(version -> parts(version, definitions, new HashSet<>()))
+                    .anyMatch(part -> NEWEST.matcher(part).find() || (!isOwn && part.contains("SNAPSHOT")));
+        });
     }
 
-    /** A property may have a value in each module and profile. */
-    private static boolean isOpen(String version, String definitions, Set<String> seen) {
-        return OPEN.matcher(version).find()
-                || PROPERTY.matcher(version)
+    /** Lists a version, and the values that its properties have in any module or profile. */
+    private static Stream<String> parts(String version, String definitions, Set<String> seen) {
+        return Stream.concat(
+                Stream.of(version),
+                PROPERTY.matcher(version)
                         .results()
-                        .map(property -> property.group(1).replaceFirst("^project\\.(parent\\.)?", ""))
+                        .map(Poms::key)
                         .filter(seen::add)
-                        .flatMap(name -> values(name, definitions))
-                        .anyMatch(value -> isOpen(value, definitions, seen));
+                        .flatMap(key -> values(key, definitions))
+                        .flatMap(value -> parts(value, definitions, seen)));
+    }
+
+    /** Returns the element that defines a property. */
+    private static String key(MatchResult property) {
+        return property.group(1).replaceFirst("^project\\.(parent\\.)?", "");
     }
 
     private static Stream<String> values(String element, String text) {
@@ -92,12 +109,6 @@ final class Poms {
                 .matcher(text)
                 .results()
                 .map(value -> value.group(1).strip());
-    }
-
-    private static String artifactOf(String text) {
-        return values("artifactId", PARENT.matcher(text).replaceFirst(""))
-                .findFirst()
-                .orElse("");
     }
 
     private void addModule(Path place) {

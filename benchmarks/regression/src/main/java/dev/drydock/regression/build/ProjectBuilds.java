@@ -100,8 +100,7 @@ final class ProjectBuilds {
         Path top = project.checkout().map(Checkout::top).orElse(folder);
         Instant start = Instant.now();
         List<Path> jars = make(name, log, folder, named().map(this::absolute), kept.log(log + ".pid"), options.notes());
-        // A module's output may be from an earlier "mvn install". Its jar does not tell, because a reproducible build
-        // leaves it alone.
+        // Output may be from an earlier "mvn install", and a reproducible jar keeps its date.
         Predicate<Path> current = options.command().isPresent() ? _ -> true : new Poms(folder)::builds;
         warnOfInstalled(name, new PackedLibraries(top, jars, current), options.notes());
         Path newest = ClassPath.newest(jars);

@@ -69,7 +69,7 @@ class BuildInputsTest {
         Files.writeString(
                 file("lib/pom.xml"),
                 "<!-- <groupId>com</groupId> -->" + parent
-                        + "<artifactId>lib</artifactId><dependencies><groupId>com</groupId>");
+                        + "<artifactId>l${rest}</artifactId><rest>ib</rest><dependencies><groupId>com</groupId>");
         Files.writeString(file("lib/src/it/pom.xml"), parent + "<artifactId>fixture</artifactId>");
         Files.writeString(file(".gitignore"), "target/");
         jarWith("bench.jar", packed);
@@ -93,31 +93,36 @@ class BuildInputsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            1-SNAPSHOT  | app | 1-SNAPSHOT           | 1          | 1
-            1-SNAPSHOT  | app | ${project.version}   | 1          | 1
-            1-SNAPSHOT  | lib | 2                    | 1          | 1
-            ${other}    | lib | 2                    | 1-SNAPSHOT | 1
-            1           | lib | ${project.version}   | 1-SNAPSHOT | 1
-            1           | lib | [2.0]                | [9,)       | 1
-            1           | lib | 2<!-- 3-SNAPSHOT --> | 1          | 1
-            1           | lib | 2.0.RELEASE          | 1          | 1
-            1           | lib | ${other}             | ${other}   | 1
-            1-SNAPSHOT  | lib | 1-SNAPSHOT           | 1          | 2
-            1-SNAPSHOT  | lib | ${project.version}   | 1          | 2
-            ${other}    | lib | ${project.version}   | 1-SNAPSHOT | 2
-            1           | lib | ${other}             | 2-SNAPSHOT | 2
-            1           | lib | ${other}             | [2.0,)     | 2
-            1           | lib | (,1.0],[1.2,2.0)     | 1          | 2
-            1           | lib | [${other} , 2.0)     | 1          | 2
-            1           | lib | RELEASE              | 1          | 2
+            1-SNAPSHOT  | org:app | 1-SNAPSHOT           | 1          | 1
+            1-SNAPSHOT  | org:app | ${project.version}   | 1          | 1
+            1-SNAPSHOT  | org:lib | 2                    | 1          | 1
+            ${other}    | org:lib | 2                    | 1-SNAPSHOT | 1
+            1           | org:lib | ${project.version}   | 1-SNAPSHOT | 1
+            1           | org:lib | [2.0]                | [9,)       | 1
+            1           | org:lib | 2<!-- 3-SNAPSHOT --> | 1          | 1
+            1           | org:lib | 2.0.RELEASE          | 1          | 1
+            1           | org:lib | ${other}             | ${other}   | 1
+            1-SNAPSHOT  | org:lib | 1-SNAPSHOT           | 1          | 2
+            1-SNAPSHOT  | org:lib | ${project.version}   | 1          | 2
+            ${other}    | org:lib | ${project.version}   | 1-SNAPSHOT | 2
+            1           | org:lib | ${other}             | 2-SNAPSHOT | 2
+            1           | org:lib | ${other}             | [2.0,)     | 2
+            1           | org:lib | (,1.0],[1.2,2.0)     | 1          | 2
+            1           | org:lib | [${other} , 2.0)     | 1          | 2
+            1           | org:lib | RELEASE              | 1          | 2
+            1-SNAPSHOT  | com:app | 1-SNAPSHOT           | 1          | 2
+            1           | com:app | [1,2)                | 1          | 2
+            1           | org:app | [1,2)                | 1          | 2
+            1-SNAPSHOT  | ${project.groupId}:app | ${project.version} | 1 | 1
             """)
     void aCommitIsBuiltEachTimeIfALibraryMayChange(
             String own, String artifact, String version, String property, int built) throws Exception {
-        Files.writeString(file("pom.xml"), """
-                <artifactId>app</artifactId><packaging>jar</packaging><version>%s</version><properties><other>%s</other></properties>
-                <dependency><artifactId>%s</artifactId><scope>test</scope><version> %s </version></dependency>
+        Files.writeString(
+                file("pom.xml"), """
+                <groupId>org</groupId><artifactId>app</artifactId><packaging>jar</packaging><version>%s</version><properties><other>%s</other></properties>
+                <dependency><groupId>%s</groupId><artifactId>%s</artifactId><scope>test</scope><version> %s </version></dependency>
                 <plugin><artifactId>enforcer</artifactId><configuration><version>[3.9,)</version></configuration></plugin>
-                """.formatted(own, property, artifact, version));
+                """.formatted(own, property, artifact.split(":")[0], artifact.split(":")[1], version));
         repository.commit("one");
 
         repository.builds().baseline("HEAD");
@@ -150,5 +155,22 @@ class BuildInputsTest {
                 .filteredOn(note -> note.startsWith("warning"))
                 .hasSize(warnings)
                 .allMatch(note -> note.contains("(1 of src/lib/pom.xml)"));
+    }
+
+    /** The project is in a folder named src. */
+    @ParameterizedTest
+    @CsvSource({
+        "jmh, false, true",
+        "src/app, false, true",
+        "src/jmh, true, true",
+        "src/test, false, false",
+        ".cache, false, false"
+    })
+    void jarsAreFoundInModulesButNotAmongFixtures(String module, boolean listed, boolean found) throws Exception {
+        Repository.jar(file("src/" + module + "/target/benchmarks.jar"), "one");
+        Files.writeString(file("src/" + module + "/pom.xml"), "");
+        Files.writeString(file("src/pom.xml"), listed ? "<module>" + module + "</module>" : "");
+
+        assertThat(BenchmarkJars.jars(file("src"))).hasSize(found ? 1 : 0);
     }
 }
