@@ -117,12 +117,12 @@ class BuildInputsTest {
             """)
     void aCommitIsBuiltEachTimeIfALibraryMayChange(
             String own, String artifact, String version, String property, int built) throws Exception {
-        Files.writeString(
-                file("pom.xml"), """
+        Files.writeString(file("pom.xml"), """
                 <groupId>org</groupId><artifactId>app</artifactId><packaging>jar</packaging><version>%s</version><properties><other>%s</other></properties>
                 <dependency><groupId>%s</groupId><artifactId>%s</artifactId><scope>test</scope><version> %s </version></dependency>
                 <plugin><artifactId>enforcer</artifactId><configuration><version>[3.9,)</version></configuration></plugin>
-                """.formatted(own, property, artifact.split(":")[0], artifact.split(":")[1], version));
+                """.formatted(
+                        own, property, artifact.split(":", -1)[0], artifact.split(":", -1)[1], version));
         repository.commit("one");
 
         repository.builds().baseline("HEAD");
