@@ -132,8 +132,12 @@ final class BenchmarkJars {
     }
 
     static List<Path> jars(Path folder) {
-        // Maven's shade plugin keeps the jar that it replaced under another name.
-        return files(folder, name -> name.endsWith(".jar") && !name.startsWith("original-"));
+        return files(folder, BenchmarkJars::isJar);
+    }
+
+    /** Leaves out the copy that Maven's shade plugin keeps of a jar that it replaced. */
+    static boolean isJar(String name) {
+        return name.endsWith(".jar") && !name.startsWith("original-");
     }
 
     private static boolean isModule(Path inner, Path project) {

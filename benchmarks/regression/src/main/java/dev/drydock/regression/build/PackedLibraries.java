@@ -37,12 +37,14 @@ final class PackedLibraries {
      */
     PackedLibraries(Path top, List<Path> jars, Predicate<Path> current) {
         this.top = top;
+        List<Path> files = BenchmarkJars.files(top, name -> name.startsWith("pom.") || BenchmarkJars.isJar(name));
         this.projects =
-                BenchmarkJars.files(top, "pom.xml"::equals).stream().collect(Collectors.groupingBy(Poms::nameOf));
-        Map<Path, List<Path>> outputs = BenchmarkJars.jars(top).stream()
+                files.stream().filter(file -> file.endsWith("pom.xml")).collect(Collectors.groupingBy(Poms::nameOf));
+        Map<Path, List<Path>> outputs = files.stream()
+                .filter(file -> BenchmarkJars.isJar(file.getFileName().toString()))
                 .collect(Collectors.groupingBy(jar -> jar.getParent().resolveSibling("pom.xml")));
-        List<Artifact> archived = BenchmarkJars.files(top, "pom.properties"::equals).stream()
-                .filter(file -> file.getParent().endsWith("maven-archiver"))
+        List<Artifact> archived = files.stream()
+                .filter(file -> file.endsWith("maven-archiver/pom.properties"))
                 .map(file -> parse(Poms.read(file)))
                 .toList();
         this.taken = jars.stream()

@@ -166,7 +166,7 @@ final class ProjectBuilds {
         List<String> warnings = new ArrayList<>();
         Consumer<String> warn = options.notes().andThen(warnings::add);
         Extent.of(top).warnings(wanted, name).forEach(warn);
-        Map<Path, String> committed = BenchmarkJars.present(folder);
+        Map<Path, String> committed = jar.filter(Files::exists).isPresent() ? BenchmarkJars.present(folder) : Map.of();
         List<Path> jars = make(name, key, folder, jar, pid, warn);
         jar.filter(named -> committed.containsKey(named) && !BenchmarkJars.isWritten(named, committed))
                 .ifPresent(named -> warn.accept(unwritten(name, folder.relativize(named))));
@@ -179,9 +179,10 @@ final class ProjectBuilds {
     }
 
     private static void warnOfInstalled(String name, PackedLibraries libraries, Consumer<String> warn) {
-        if (!libraries.ofOwnProjects().isEmpty()) {
+        List<String> installed = libraries.ofOwnProjects();
+        if (!installed.isEmpty()) {
             warn.accept("warning: the build of " + name + " has installed jars in place of this repository's sources ("
-                    + ListText.first(libraries.ofOwnProjects(), EXAMPLES, ", ")
+                    + ListText.first(installed, EXAMPLES, ", ")
                     + "). To compare the sources, depend on their version, and build them as modules or with --build.");
         }
     }
