@@ -11,6 +11,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Environment in which Drydock runs.
@@ -52,6 +54,16 @@ record BuildHost(Path kept, Optional<Path> home, List<Path> application, String 
         }
         throw new EnvironmentException(
                 "Cannot store builds, because there is no home folder: set" + " XDG_CACHE_HOME to a folder.");
+    }
+
+    /** Lists the files and folders that this process needs. */
+    Stream<Path> inUse() {
+        return Stream.of(
+                        home.stream(),
+                        application.stream(),
+                        Stream.of(kept, Path.of(jdk)),
+                        userJdk.map(Path::of).stream())
+                .flatMap(Function.identity());
     }
 
     /** Describes the JDK that builds a folder. Its path does not suffice, because updates and version managers keep that. */

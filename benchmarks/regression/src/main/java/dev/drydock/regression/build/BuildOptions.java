@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
  * @param command value of {@code --build}: a shell command that builds a checkout
  * @param scenarios true if scenarios are measured instead of methods; a build then contains Drydock itself
  * @param plugins values of {@code --plugin}, for scenarios
+ * @param results the files that the command writes
  * @param notes receives sentences for the user, such as {@code Building 728fead ...}
  */
 public record BuildOptions(
@@ -29,9 +30,11 @@ public record BuildOptions(
         Optional<String> command,
         boolean scenarios,
         List<Path> plugins,
+        List<Path> results,
         Consumer<String> notes) {
     public BuildOptions {
         plugins = List.copyOf(plugins);
+        results = List.copyOf(results);
     }
 
     /** Returns true if the user's command may create plug-ins, which are then needed in their places. */

@@ -104,11 +104,6 @@ record Checkout(Path top, Git git) {
         return untracked().filter(Checkout::isSource);
     }
 
-    /** A history may be committed, but saving a result to it does not make another build. */
-    private boolean isSavedResults(String name) {
-        return !isSource(name) && ResultFile.beginsWithResult(top.resolve(name));
-    }
-
     static boolean isSource(String name) {
         return SOURCE.matcher(name).matches() && !HIDDEN.matcher(name).matches();
     }
@@ -135,9 +130,13 @@ record Checkout(Path top, Git git) {
         return isResults(name) || (!isSource(name) && name.endsWith(".log"));
     }
 
-    /** Returns true for output that may be committed. A log that git tracks is an input. */
+    /** Returns true for output that may be committed without making another build. A log that git tracks is an input. */
     private boolean isResults(String name) {
-        return isSavedResults(name) || (!isSource(name) && isCountsOrPage(top.resolve(name)));
+        return !isSource(name) && hasResults(top.resolve(name));
+    }
+
+    static boolean hasResults(Path file) {
+        return ResultFile.beginsWithResult(file) || isCountsOrPage(file);
     }
 
     private static boolean isCountsOrPage(Path file) {

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -63,6 +64,11 @@ final class Poms {
     private static String nameIn(String text) {
         return values("groupId", text).findFirst().orElse("") + ":"
                 + values("artifactId", text).findFirst().orElse("");
+    }
+
+    /** Lists the folders of the project and its modules. */
+    Stream<Path> folders() {
+        return built.keySet().stream().map(Path::getParent).filter(Objects::nonNull);
     }
 
     boolean builds(Path folder) {

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Builds a project in its current state or at one of its commits. */
 final class ProjectBuilds {
@@ -47,10 +48,7 @@ final class ProjectBuilds {
      */
     record Built(String name, Kept kept) {}
 
-    /**
-     * Builds the checkout in place, and leaves it to the build tool what is outdated. A full clean would delete the user's files in
-     * {@code target}. Removing some outputs, or changing dates, makes plugins with a state of their own skip steps.
-     */
+    /** Builds the checkout in place. */
     Built current() throws IOException {
         Path folder = project.folder();
         Recipe recipe = recipe(folder, folder.toString());
@@ -203,7 +201,21 @@ final class ProjectBuilds {
         Path log = kept.log(key + ".log");
         options.notes().accept("Building " + name + " ...");
         Instant start = Instant.now();
-        new BuildRun(name, log, machine.environment(folder), options.notes()).run(recipe.command(), folder, pid);
+        Consumer<Path> build = output -> new BuildRun(name, output, machine.environment(folder), options.notes())
+                .run(recipe.command(), folder, pid);
+        if (options.command().isEmpty() && recipe.isMaven()) {
+            BuildRun.endLeftover(pid);
+            Path second = kept.log(key + "-again.log");
+            new CleanBuild(
+                            folder,
+                            Stream.concat(
+                                    machine.inUse(), options.results().stream().map(options.folder()::resolve)),
+                            warn)
+                    .run(name, () -> build.accept(log), () -> build.accept(second));
+            Files.deleteIfExists(second);
+        } else {
+            build.accept(log);
+        }
         Files.deleteIfExists(pid);
         Files.deleteIfExists(log);
         Files.deleteIfExists(script);

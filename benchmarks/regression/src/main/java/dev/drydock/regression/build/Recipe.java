@@ -67,12 +67,16 @@ record Recipe(String command, Optional<Path> jar) {
      * @param jdk finds the version of the JDK that builds it
      */
     Recipe withProcessors(Path folder, IntSupplier jdk) {
-        return command.endsWith(MAVEN_GOAL) && reliesOnDiscovery(folder) && jdk.getAsInt() >= WITHOUT_DISCOVERY
+        return isMaven() && reliesOnDiscovery(folder) && jdk.getAsInt() >= WITHOUT_DISCOVERY
                 ? new Recipe(
                         "JDK_JAVAC_OPTIONS=\"-proc:full $JDK_JAVAC_OPTIONS\" " + command
                                 + " -Dmaven.compiler.fork=true -DlastModGranularityMs=" + Integer.MIN_VALUE,
                         jar)
                 : this;
+    }
+
+    boolean isMaven() {
+        return command.contains(MAVEN_GOAL);
     }
 
     /** Returns this build with an init script that makes Gradle write its jars again, if it is Gradle's. Writes that script. */

@@ -160,6 +160,7 @@ class BuildsTest {
                         Optional.empty(),
                         true,
                         List.of(Path.of("mine"), Path.of("library.jar")),
+                        List.of(),
                         repository.notes()::add),
                 new BuildHost(
                         place.resolve("kept"), Optional.empty(), List.of(file("drydock.jar")), "", Optional.empty()));
@@ -382,6 +383,7 @@ class BuildsTest {
                         Optional.empty(),
                         true,
                         List.of(jars),
+                        List.of(),
                         repository.notes()::add),
                 repository.machine());
     }
@@ -689,15 +691,21 @@ class BuildsTest {
         BuildHost machine = new BuildHost(
                 place.resolve("kept"), Optional.empty(), List.of(file("app/drydock.jar")), "", Optional.empty());
         BuildOptions options = new BuildOptions(
-                repository.folder(), Optional.empty(), Optional.empty(), true, List.of(Path.of("new.jar")), note -> {});
+                repository.folder(),
+                Optional.empty(),
+                Optional.empty(),
+                true,
+                List.of(Path.of("new.jar")),
+                List.of(),
+                note -> {});
         Builds builds = new Builds(options, machine);
 
         assertThat(versions(builds.current())).containsExactly("app", "new");
         assertThat(versions(builds.baseline("old.jar").build().orElseThrow())).containsExactly("app", "old");
         assertThat(versions(builds.baseline("old app").build().orElseThrow())).containsExactly("old", "new");
 
-        BuildOptions withoutPlugin =
-                new BuildOptions(repository.folder(), Optional.empty(), Optional.empty(), true, List.of(), note -> {});
+        BuildOptions withoutPlugin = new BuildOptions(
+                repository.folder(), Optional.empty(), Optional.empty(), true, List.of(), List.of(), note -> {});
         assertThat(new Builds(withoutPlugin, machine).current().name()).startsWith("drydock@");
         assertThatThrownBy(() -> new Builds(withoutPlugin, machine).baseline("old.jar"))
                 .hasMessageContaining("must contain Drydock")
@@ -721,7 +729,13 @@ class BuildsTest {
                 "",
                 Optional.empty());
         BuildOptions options = new BuildOptions(
-                elsewhere, Optional.empty(), Optional.empty(), true, List.of(file("target/plugin.jar")), note -> {});
+                elsewhere,
+                Optional.empty(),
+                Optional.empty(),
+                true,
+                List.of(file("target/plugin.jar")),
+                List.of(),
+                note -> {});
         Builds builds = new Builds(options, machine);
 
         assertThat(versions(builds.current())).containsExactly("app", "two");
@@ -741,6 +755,7 @@ class BuildsTest {
                         Optional.of("rm -f old.jar; cp bench.jar plugin.jar"),
                         true,
                         List.of(Path.of("plugin.jar")),
+                        List.of(),
                         note -> {}),
                 new BuildHost(place.resolve("kept"), Optional.empty(), List.of(file("app.jar")), "", Optional.empty()));
         for (int time = 0; time < 2; time++) {
@@ -777,6 +792,7 @@ class BuildsTest {
                         Optional.empty(),
                         true,
                         plugins,
+                        List.of(),
                         notes::add),
                 machine);
 

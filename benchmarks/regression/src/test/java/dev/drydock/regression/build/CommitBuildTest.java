@@ -106,7 +106,13 @@ class CommitBuildTest {
     void aCommitCannotBeBuiltOutsideTheCheckout() throws Exception {
         Path outside = repository.folder().resolveSibling("outside.jar");
         BuildOptions options = new BuildOptions(
-                repository.folder(), Optional.of(outside), Optional.of("rm -f *.jar"), false, List.of(), _ -> {});
+                repository.folder(),
+                Optional.of(outside),
+                Optional.of("rm -f *.jar"),
+                false,
+                List.of(),
+                List.of(),
+                _ -> {});
 
         assertThatThrownBy(() -> new Builds(options, repository.machine()).baseline("HEAD~1"))
                 .hasMessageContaining("--jar must be inside the checkout");

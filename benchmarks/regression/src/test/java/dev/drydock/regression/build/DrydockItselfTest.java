@@ -122,6 +122,7 @@ class DrydockItselfTest {
                         Optional.empty(),
                         true,
                         List.of(Path.of("bench.jar")),
+                        List.of(),
                         note -> {}),
                 new BuildHost(place.resolve("kept"), Optional.of(home), List.of(), "/the/jdk", Optional.empty()));
         assertThatThrownBy(() -> builds.baseline("main")).hasMessageContaining("has no pom.xml or build.gradle");

@@ -95,7 +95,8 @@ record Repository(Path folder, Path kept, List<String> notes) {
         Optional<String> command = Optional.ofNullable(build)
                 .map(each ->
                         each.replace("$BUILD_LOG", folder.resolveSibling("log").toString()));
-        return new BuildOptions(here, Optional.ofNullable(jar).map(Path::of), command, false, List.of(), this::note);
+        return new BuildOptions(
+                here, Optional.ofNullable(jar).map(Path::of), command, false, List.of(), List.of(), this::note);
     }
 
     private void note(String sentence) {

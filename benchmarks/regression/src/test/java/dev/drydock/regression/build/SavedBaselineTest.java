@@ -217,7 +217,14 @@ class SavedBaselineTest {
         }
         Builds builds = renamed.equals("plug-in")
                 ? new Builds(
-                        new BuildOptions(folder, Optional.empty(), Optional.empty(), true, List.of(plugin), any -> {}),
+                        new BuildOptions(
+                                folder,
+                                Optional.empty(),
+                                Optional.empty(),
+                                true,
+                                List.of(plugin),
+                                List.of(),
+                                any -> {}),
                         new BuildHost(repository.kept(), Optional.empty(), List.of(application), "", Optional.empty()))
                 : repository.builds();
         String parent = builds.current().name();

@@ -346,6 +346,8 @@ public final class BenchCommand implements Callable<Integer> {
                 Optional.ofNullable(build),
                 scenarios,
                 scenarios ? scenario.plugins() : List.of(),
+                Stream.concat(answers.save().stream(), Stream.ofNullable(counts))
+                        .toList(),
                 this::note));
     }
 
