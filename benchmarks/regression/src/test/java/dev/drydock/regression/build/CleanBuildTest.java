@@ -72,6 +72,7 @@ class CleanBuildTest {
     /** Runs the Maven and the plugins that build Drydock, offline. */
     @Test
     void theWorkingTreeGivesTheFilesOfItsCommit() throws IOException {
+        Files.delete(file("bench.jar"));
         Path drydock = Path.of("../..").toRealPath();
         String plugins = Pattern.compile("<artifactId>maven-\\w+-plugin</artifactId>\\s*<version>[^<]+</version>")
                 .matcher(Files.readString(drydock.resolve("pom.xml")))
