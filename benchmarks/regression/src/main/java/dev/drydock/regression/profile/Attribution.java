@@ -16,9 +16,12 @@ final class Attribution {
 
     /**
      * Returns the method of a sample; empty if none of the user's code is on the stack, as in the loop that JMH runs
-     * around a benchmark.
+     * around a benchmark, and for a fixture.
      */
     Optional<CodePlace> placeOf(Sample sample) {
+        if (sample.isInFixture()) {
+            return Optional.empty();
+        }
         List<Frame> frames = sample.frames().stream()
                 .takeWhile(frame -> !frame.isJmhLoop())
                 .filter(frame -> !frame.isJmh() && !frame.isGlue())

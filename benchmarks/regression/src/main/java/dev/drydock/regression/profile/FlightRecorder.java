@@ -44,6 +44,8 @@ enum FlightRecorder {
               </event>
             """);
 
+    static final int STACK_DEPTH = 256;
+
     private final String events;
 
     FlightRecorder(String events) {
@@ -65,7 +67,7 @@ enum FlightRecorder {
                 // Without these two, time is attributed to the nearest line where the JVM can stop a thread.
                 "-XX:+UnlockDiagnosticVMOptions",
                 "-XX:+DebugNonSafepoints",
-                "-XX:FlightRecorderOptions=stackdepth=256",
+                "-XX:FlightRecorderOptions=stackdepth=" + STACK_DEPTH,
                 "-XX:StartFlightRecording=dumponexit=true,settings=" + settings + ",filename=" + recording,
                 "-Xlog:jfr*=off"));
         if (this == SEPARATE_METHODS) {

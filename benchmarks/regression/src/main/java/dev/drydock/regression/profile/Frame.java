@@ -43,6 +43,11 @@ record Frame(String type, String method) {
         return isJmh() && method.endsWith("_jmhStub");
     }
 
+    /** Returns true if it is the loop around this method, as {@code find_avgt_jmhStub} is around {@code find}. */
+    boolean isLoopOf(Frame called) {
+        return method.replaceFirst("_[a-z]+_jmhStub$", "").equals(called.method);
+    }
+
     /** Returns true if it belongs to the classes that Drydock adds to measured processes. */
     boolean isTurns() {
         return type.startsWith("dev.drydock.turns.");

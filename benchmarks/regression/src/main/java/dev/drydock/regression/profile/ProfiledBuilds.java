@@ -69,7 +69,7 @@ final class ProfiledBuilds {
                 // precisely; the profiler's own cost can only reduce it.
                 double seen = Math.clamp(most / least, Math.min(1, growth), growth);
                 least = Math.min(least, most / seen);
-                most = least * seen;
+                most = Math.min(least * seen, now.sampledTime(old, least));
             }
             before.add(old.profile(cost, new Attribution(known), least));
             after.add(now.profile(cost, new Attribution(known), most));

@@ -18,6 +18,25 @@ record ProfiledProcess(List<ProcessTurn> turns, Recording recording) {
         return measured.isEmpty() ? 0 : ProcessTurn.mean(measured, cost::of);
     }
 
+    /**
+     * Returns the most that the samples of this process can explain of the time of an operation. They miss some work, as in the
+     * operating system, and the methods that they do show must not be charged for it.
+     *
+     * @param other a process whose operations take the given time
+     */
+    double sampledTime(ProfiledProcess other, double itsTime) {
+        double ratio = samplesPerOperation() / other.samplesPerOperation();
+        return Double.isFinite(ratio) ? ratio * itsTime : Double.POSITIVE_INFINITY;
+    }
+
+    private double samplesPerOperation() {
+        return afterWarmup(ProfiledCost.TIME).size()
+                / known(ProfiledCost.TIME)
+                        .filter(turn -> !turn.warmup())
+                        .mapToDouble(ProcessTurn::operations)
+                        .sum();
+    }
+
     private Stream<ProcessTurn> known(ProfiledCost cost) {
         return turns.stream().filter(turn -> Double.isFinite(cost.of(turn)));
     }

@@ -53,15 +53,13 @@ record Recording(List<Sample> time, List<Sample> bytes) {
         return new Recording(time, bytes.isEmpty() ? buffers : bytes);
     }
 
-    /** Removes samples outside of benchmarks run by JMH, such as those of the JVM's own threads. */
+    /** Keeps what a benchmark's turns measure: the time of JMH's loop, and the bytes of all threads without those of fixtures. */
     Recording insideJmh() {
-        return new Recording(insideJmh(time), insideJmh(bytes));
-    }
-
-    private static List<Sample> insideJmh(List<Sample> samples) {
-        return samples.stream()
-                .filter(sample -> sample.frames().stream().anyMatch(Frame::isJmhLoop))
-                .toList();
+        return new Recording(
+                time.stream().filter(Sample::isInLoop).toList(),
+                bytes.stream()
+                        .filter(sample -> sample.isInLoop() ? !sample.isInFixture() : sample.isInOtherThread())
+                        .toList());
     }
 
     /** Returns true if a thread is only waiting for the network in native code, which uses no processor time. */

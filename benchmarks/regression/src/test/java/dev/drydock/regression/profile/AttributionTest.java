@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -43,7 +45,27 @@ class AttributionTest {
                 "com.acme.Index$$Lambda/0x0002.apply",
                 "java.util.stream.ReduceOps.reduce",
                 "com.acme.Index.find",
+                "com.acme.bench.B.run",
                 LOOP);
+    }
+
+    @Test
+    void samplesCoverWhatTheTurnsMeasure() {
+        Sample operation = sample("", "com.acme.Index.find", "com.acme.bench.B.run", LOOP);
+        Sample deep = sample(
+                "",
+                Collections.nCopies(FlightRecorder.STACK_DEPTH, "com.acme.Index.find")
+                        .toArray(String[]::new));
+        Sample fixture = sample("", "com.acme.Index.find", "com.acme.bench.B.prepare", LOOP);
+        Sample trial = sample("", "com.acme.bench.B.fill", "com.acme.bench.jmh_generated.B_run_jmhTest.run_Throughput");
+        Sample pool = sample("", "com.acme.Index.find", "java.lang.Thread.run");
+        List<Sample> all = List.of(operation, deep, fixture, trial, pool, sample("", "jdk.jfr.Recording.start"));
+
+        Recording measured = new Recording(all, all).insideJmh();
+
+        assertThat(measured.time()).containsExactly(operation, deep, fixture);
+        assertThat(measured.bytes()).containsExactly(operation, deep, pool);
+        assertThat(attribution.placeOf(fixture)).isEmpty();
     }
 
     @Test
@@ -69,7 +91,7 @@ class AttributionTest {
     }
 
     private void assertObject(String shown, String type) {
-        Sample sample = sample(type, "java.util.HashMap.put", "com.acme.Index.add", LOOP);
+        Sample sample = sample(type, "java.util.HashMap.put", "com.acme.Index.add", "com.acme.bench.B.run", LOOP);
         assertThat(attribution.placeOf(sample).orElseThrow().detail()).isEqualTo(shown);
     }
 

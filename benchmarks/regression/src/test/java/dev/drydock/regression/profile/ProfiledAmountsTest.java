@@ -47,6 +47,12 @@ class ProfiledAmountsTest {
     }
 
     @Test
+    void timeWithoutSamplesIsNotExplained() {
+        assertThat(process(300).sampledTime(process(100), 100)).isEqualTo(100);
+        assertThat(process(200).sampledTime(process(100, 100), 100)).isEqualTo(200);
+    }
+
+    @Test
     void aRunGrowsWithItsEvents() {
         assertThat(worse("'counts':{'events':{'old':5,'new':10}}")).containsEntry(ProfiledCost.TIME, 2.2);
     }
