@@ -4,6 +4,7 @@ import dev.drydock.cli.terminal.Interruption;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.regression.Benchmark;
+import dev.drydock.regression.BrokenBenchmark;
 import dev.drydock.regression.Build;
 import dev.drydock.regression.ProcessTurn;
 import dev.drydock.regression.build.Builds;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -35,6 +37,7 @@ final class BenchPeers {
     private static final int DEFAULT_ROUNDS = 5;
 
     private final List<BenchPeersRace> races;
+    private final List<String> unmatched;
     private final SortedSet<String> params = new TreeSet<>();
     private final BenchFlags flags;
     private final int rounds;
@@ -58,6 +61,9 @@ final class BenchPeers {
                             ", ",
                             all.stream().map(race -> "'" + race.title() + "'").toList()));
         }
+        this.unmatched = flags.patterns().stream()
+                .filter(pattern -> matching(pattern, all).isEmpty())
+                .toList();
         this.flags = flags;
         this.rounds = flags.count("f").orElse(DEFAULT_ROUNDS);
         if (rounds < 1) {
@@ -93,7 +99,7 @@ final class BenchPeers {
                 .collect(Collectors.joining(" "));
         return "Measured with `" + command + "` on " + BenchMachine.name(java) + ", on "
                 + LocalDate.now(ZoneOffset.UTC)
-                + ". In parentheses: speed of Drydock relative to the other project"
+                + ". Speeds are medians of turns, which leave out rare pauses. In parentheses: speed of Drydock relative to the other project"
                 + (rounds == 1 ? "." : ", with a 95 % confidence interval.");
     }
 
@@ -109,6 +115,7 @@ final class BenchPeers {
     int run(Builds builds) throws IOException {
         Path log = Files.createTempFile("drydock-peers", ".log");
         try (Interruption interruption = new Interruption(err, "Stopped.")) {
+            unmatched.forEach(pattern -> err.println("warning: no comparison matches " + pattern));
             BenchFlags.OF_PLAIN_RUNS.stream()
                     .filter(flags::has)
                     .forEach(flag -> err.println("warning: -" + flag + " has no effect with --peers"));
@@ -154,19 +161,22 @@ final class BenchPeers {
         try (JmhRace running = JmhRace.start(sides, new JmhCommand(java, words), log, new Random())) {
             for (Benchmark benchmark : running.benchmarks()) {
                 params.addAll(benchmark.params().keySet());
-                table.addColumn(race.heading(benchmark.params()), measure(race, running, benchmark));
+                String heading = race.heading(benchmark, running.benchmarks());
+                table.addColumn(heading, measure(race.title(), heading, running, benchmark));
             }
+        } catch (BrokenBenchmark e) {
+            LockSupport.parkNanos(BrokenBenchmark.STOP_DELAY.toNanos());
+            throw e;
         }
         return table.render();
     }
 
-    private List<List<ProcessTurn>> measure(BenchPeersRace race, JmhRace running, Benchmark benchmark) {
+    private List<List<ProcessTurn>> measure(String title, String heading, JmhRace running, Benchmark benchmark) {
         List<List<ProcessTurn>> turns = new ArrayList<>();
         for (int round = 1; round <= rounds; round++) {
-            err.println(Stream.of(race.title(), race.heading(benchmark.params()))
-                            .filter(text -> !text.isEmpty())
-                            .collect(Collectors.joining(", "))
-                    + ": round " + round + " of " + rounds);
+            err.println(
+                    Stream.of(title, heading).filter(text -> !text.isEmpty()).collect(Collectors.joining(", "))
+                            + ": round " + round + " of " + rounds);
             err.flush();
             turns.add(running.round(benchmark));
         }

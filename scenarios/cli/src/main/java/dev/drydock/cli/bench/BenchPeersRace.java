@@ -1,8 +1,10 @@
 package dev.drydock.cli.bench;
 
+import dev.drydock.regression.Benchmark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,8 +58,20 @@ record BenchPeersRace(
         return Optional.empty();
     }
 
-    /** Heading of the column with these parameters. */
-    String heading(Map<String, String> params) {
-        return column == null ? "" : heading.replace("{}", BenchPeersTable.grouped(params.get(column)));
+    /** Returns the heading of a benchmark's column, with all that tells it from the others. */
+    String heading(Benchmark one, List<Benchmark> all) {
+        List<String> parts = new ArrayList<>();
+        one.params().forEach((name, value) -> {
+            if (name.equals(column)) {
+                parts.addFirst(heading.replace("{}", BenchPeersTable.grouped(value)));
+            } else if (all.stream()
+                    .anyMatch(other -> !value.equals(other.params().get(name)))) {
+                parts.add(name + "=" + value);
+            }
+        });
+        if (all.stream().anyMatch(other -> !other.mode().equals(one.mode()))) {
+            parts.add(one.mode());
+        }
+        return String.join(", ", parts);
     }
 }

@@ -79,7 +79,7 @@ final class BenchPeersTable {
         if (!Double.isFinite(value)) {
             return "–";
         }
-        int decimals = value < 0.1 ? 3 : value < 1 ? 2 : value < 20 ? 1 : 0;
+        int decimals = value >= 20 ? 0 : value >= 1 || value == 0 ? 1 : 1 - (int) Math.floor(FastMath.log10(value));
         return String.format(Locale.ROOT, "%,." + decimals + "f", value);
     }
 

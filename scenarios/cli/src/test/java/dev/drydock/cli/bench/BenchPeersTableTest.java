@@ -2,11 +2,13 @@ package dev.drydock.cli.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.ProcessTurn;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Tables of made-up turns. */
@@ -43,6 +45,23 @@ class BenchPeersTableTest {
         table.addColumn("", List.of(List.of()));
 
         assertThat(table.render()).endsWith("| Drydock | – |\n| SSJ | – |\n");
+    }
+
+    @Test
+    void slowOperationsKeepTwoDigits() {
+        BenchPeersTable table = new BenchPeersTable(race("SSJ"));
+        table.addColumn("", List.of(round(5e6, 1e7)));
+
+        assertThat(table.render()).endsWith("| Drydock | 0.00020 |\n| SSJ | 0.00010 (2.0 times) |\n");
+    }
+
+    @Test
+    void headingsTellTheColumnsApart() {
+        Benchmark one = new Benchmark("a", "avgt", new TreeMap<>(Map.of("pending", "1000", "a", "1", "b", "1")));
+        Benchmark other = new Benchmark("a", "thrpt", new TreeMap<>(Map.of("pending", "1000", "a", "2", "b", "1")));
+
+        assertThat(race().heading(one, List.of(one))).isEqualTo("1,000 pending");
+        assertThat(race().heading(one, List.of(one, other))).isEqualTo("1,000 pending, a=1, avgt");
     }
 
     /** Each side has three turns, in a circle, with as many nanoseconds an event. */
