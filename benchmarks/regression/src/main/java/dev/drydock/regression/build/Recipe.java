@@ -119,11 +119,17 @@ record Recipe(String command, Optional<Path> jar) {
         }
         for (Path above = nearest; !above.equals(top) && above.getParent() != null; ) {
             above = above.getParent();
-            if (above.equals(nearest.getParent()) ? of(above).isPresent() : listsModule(above, nearest)) {
+            boolean inside = above.equals(nearest.getParent()) && of(above).isPresent() && !hasSettings(nearest);
+            if (inside || listsModule(above, nearest)) {
                 nearest = above;
             }
         }
         return Optional.of(nearest);
+    }
+
+    /** Gradle takes such a folder for the top of a build. */
+    private static boolean hasSettings(Path folder) {
+        return Files.exists(folder.resolve("settings.gradle")) || Files.exists(folder.resolve("settings.gradle.kts"));
     }
 
     /** Returns true if a project names a module, as Maven's {@code libs/queue} or Gradle's {@code :libs:queue}. */

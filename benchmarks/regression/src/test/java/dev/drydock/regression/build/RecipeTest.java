@@ -75,6 +75,7 @@ class RecipeTest {
         assertThat(Recipe.project(sources, place)).contains(top);
         assertThat(Recipe.project(module, module)).contains(module);
         assertThat(Recipe.project(other, place)).contains(other);
+        assertThat(Recipe.project(with("top/own", "settings.gradle"), place)).contains(top.resolve("own"));
         assertThat(Recipe.project(with("plain"), place)).isEmpty();
     }
 
