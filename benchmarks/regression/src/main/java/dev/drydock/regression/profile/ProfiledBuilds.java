@@ -62,8 +62,8 @@ final class ProfiledBuilds {
                             recorders.get(i).options(known, recordings.getLast())));
             ProfiledProcess old = process(round, 0, recordings.getFirst());
             ProfiledProcess now = process(round, 1, recordings.getLast());
-            double least = old.perOperation(cost);
-            double most = now.perOperation(cost);
+            double least = cost == ProfiledCost.TIME ? old.perOperation(cost) : old.sampledBytes();
+            double most = cost == ProfiledCost.TIME ? now.perOperation(cost) : now.sampledBytes();
             if (cost == ProfiledCost.TIME) {
                 // A single process can be twice as slow as others, in all methods alike. The growth is known more
                 // precisely; the profiler's own cost can only reduce it.

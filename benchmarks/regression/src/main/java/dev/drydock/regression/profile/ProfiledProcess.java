@@ -11,6 +11,7 @@ import java.util.stream.Stream;
  * @param turns of this process only
  */
 record ProfiledProcess(List<ProcessTurn> turns, Recording recording) {
+    private static final double MOST_SCALING = 1.25;
 
     /** Mean cost of a measured operation. Like the samples, it includes rare costs. */
     double perOperation(ProfiledCost cost) {
@@ -25,13 +26,25 @@ record ProfiledProcess(List<ProcessTurn> turns, Recording recording) {
      * @param other a process whose operations take the given time
      */
     double sampledTime(ProfiledProcess other, double itsTime) {
-        double ratio = samplesPerOperation() / other.samplesPerOperation();
+        double ratio = sampled(ProfiledCost.TIME) / other.sampled(ProfiledCost.TIME);
         return Double.isFinite(ratio) ? ratio * itsTime : Double.POSITIVE_INFINITY;
     }
 
-    private double samplesPerOperation() {
-        return afterWarmup(ProfiledCost.TIME).size()
-                / known(ProfiledCost.TIME)
+    /**
+     * Returns the bytes to distribute among the samples. Their weights are bytes too, so a large difference from the measurement
+     * means that they cover other work, and scaling them would make unchanged methods grow.
+     */
+    double sampledBytes() {
+        double sampled = sampled(ProfiledCost.BYTES);
+        return sampled > 0 && Double.isFinite(sampled)
+                ? Math.clamp(perOperation(ProfiledCost.BYTES), sampled / MOST_SCALING, sampled * MOST_SCALING)
+                : perOperation(ProfiledCost.BYTES);
+    }
+
+    /** Returns the weight of the samples per operation. */
+    private double sampled(ProfiledCost cost) {
+        return afterWarmup(cost).stream().mapToDouble(Sample::weight).sum()
+                / known(cost)
                         .filter(turn -> !turn.warmup())
                         .mapToDouble(ProcessTurn::operations)
                         .sum();

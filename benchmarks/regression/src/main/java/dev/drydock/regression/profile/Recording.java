@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Pattern;
 import jdk.jfr.consumer.RecordedClass;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordedFrame;
@@ -18,6 +19,12 @@ import jdk.jfr.consumer.RecordingFile;
  * @param bytes samples of allocations
  */
 record Recording(List<Sample> time, List<Sample> bytes) {
+    /** With fewer samples in the loop, it is not known when it ran. */
+    private static final int ENOUGH_FOR_TIMING = 30;
+
+    private static final Pattern WAITS = Pattern.compile(
+            "sun\\.nio\\.ch\\.(?!\\w*FileDispatcher\\w*\\.(?!force|lock)).*|sun\\.nio\\.fs\\.\\w*Watch.*|java\\.net\\..*|java\\.lang\\.Process.*");
+
     Recording {
         time = sorted(time);
         bytes = sorted(bytes);
@@ -53,22 +60,29 @@ record Recording(List<Sample> time, List<Sample> bytes) {
         return new Recording(time, bytes.isEmpty() ? buffers : bytes);
     }
 
-    /** Keeps what a benchmark's turns measure: the time of JMH's loop, and the bytes of all threads without those of fixtures. */
+    /**
+     * Keeps what a benchmark's turns measure: the time of JMH's loop, and the bytes of all threads while it runs, without those of
+     * fixtures.
+     */
     Recording insideJmh() {
+        boolean timed = bytes.stream().filter(Sample::isInLoop).count() >= ENOUGH_FOR_TIMING;
+        List<Sample> fromFirst =
+                bytes.stream().dropWhile(sample -> !sample.isInLoop()).toList();
         return new Recording(
                 time.stream().filter(Sample::isInLoop).toList(),
-                bytes.stream()
-                        .filter(sample -> sample.isInLoop() ? !sample.isInFixture() : sample.isInOtherThread())
-                        .toList());
+                fromFirst.reversed().stream()
+                        .dropWhile(sample -> !sample.isInLoop())
+                        .filter(sample -> sample.isInLoop() ? !sample.isInFixture() : timed && sample.isInOtherThread())
+                        .toList()
+                        .reversed());
     }
 
-    /** Returns true if a thread is only waiting for the network in native code, which uses no processor time. */
+    /** Returns true if a thread is only waiting in native code, which uses no processor time. Reading and writing files does. */
     private static boolean isWaiting(Sample sample) {
-        return !sample.frames().isEmpty()
-                && sample.frames()
-                        .getFirst()
-                        .type()
-                        .matches("sun\\.nio\\.(ch|fs)\\..*|java\\.net\\..*|java\\.lang\\.Process.*");
+        return sample.frames().stream()
+                .limit(1)
+                .map(frame -> frame.type() + "." + frame.method())
+                .anyMatch(call -> WAITS.matcher(call).matches());
     }
 
     private static Sample allocation(RecordedEvent event, String size) {

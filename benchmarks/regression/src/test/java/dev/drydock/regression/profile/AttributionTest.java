@@ -3,6 +3,7 @@ package dev.drydock.regression.profile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -59,12 +60,16 @@ class AttributionTest {
         Sample fixture = sample("", "com.acme.Index.find", "com.acme.bench.B.prepare", LOOP);
         Sample trial = sample("", "com.acme.bench.B.fill", "com.acme.bench.jmh_generated.B_run_jmhTest.run_Throughput");
         Sample pool = sample("", "com.acme.Index.find", "java.lang.Thread.run");
-        List<Sample> all = List.of(operation, deep, fixture, trial, pool, sample("", "jdk.jfr.Recording.start"));
+        List<Sample> all =
+                List.of(pool, operation, trial, pool, sample("", "jdk.jfr.Recording.start"), deep, fixture, pool);
 
         Recording measured = new Recording(all, all).insideJmh();
 
         assertThat(measured.time()).containsExactly(operation, deep, fixture);
-        assertThat(measured.bytes()).containsExactly(operation, deep, pool);
+        assertThat(measured.bytes()).containsExactly(operation, deep);
+        List<Sample> many = new ArrayList<>(all);
+        many.addAll(1, Collections.nCopies(30, fixture));
+        assertThat(new Recording(all, many).insideJmh().bytes()).containsExactly(operation, pool, deep);
         assertThat(attribution.placeOf(fixture)).isEmpty();
     }
 

@@ -53,6 +53,13 @@ class ProfiledAmountsTest {
     }
 
     @Test
+    void samplesOfBytesAreScaledOnlyALittle() {
+        assertThat(List.of(0.001, 0.011, 1.0))
+                .extracting(measured -> process(measured).sampledBytes())
+                .containsExactly(0.008, 0.011, 0.0125);
+    }
+
+    @Test
     void aRunGrowsWithItsEvents() {
         assertThat(worse("'counts':{'events':{'old':5,'new':10}}")).containsEntry(ProfiledCost.TIME, 2.2);
     }
