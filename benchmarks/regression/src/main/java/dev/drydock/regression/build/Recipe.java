@@ -53,10 +53,24 @@ record Recipe(String command, Optional<Path> jar) {
             return Optional.of(new Recipe(maven + MAVEN_GOAL, Optional.empty()));
         }
         if (GRADLE.stream().anyMatch(name -> Files.exists(folder.resolve(name)))) {
-            String gradle = Files.isExecutable(folder.resolve("gradlew")) ? "./gradlew" : "gradle";
-            return Optional.of(new Recipe(gradle + GRADLE_TASK, Optional.empty()));
+            return Optional.of(new Recipe(gradle(folder) + GRADLE_TASK, Optional.empty()));
         }
         return Optional.empty();
+    }
+
+    /** A nested build shares the wrapper of the build around it. */
+    private static String gradle(Path folder) {
+        String up = "";
+        for (Path each = folder; each != null; each = each.getParent(), up += "../") {
+            boolean own = up.isEmpty();
+            if (Files.isExecutable(each.resolve("gradlew")) && (own || hasSettings(each))) {
+                return (own ? "./" : up) + "gradlew";
+            }
+            if (Files.exists(each.resolve(".git"))) {
+                break;
+            }
+        }
+        return "gradle";
     }
 
     /**
@@ -117,17 +131,23 @@ record Recipe(String command, Optional<Path> jar) {
             }
             nearest = nearest.getParent();
         }
-        for (Path above = nearest; !above.equals(top) && above.getParent() != null; ) {
+        for (Path above = nearest; !above.equals(top) && above.getParent() != null && !standsAlone(nearest); ) {
             above = above.getParent();
-            boolean inside = above.equals(nearest.getParent()) && of(above).isPresent() && !hasSettings(nearest);
-            if (inside || listsModule(above, nearest)) {
+            if (above.equals(nearest.getParent()) ? of(above).isPresent() : listsModule(above, nearest)) {
                 nearest = above;
             }
         }
         return Optional.of(nearest);
     }
 
-    /** Gradle takes such a folder for the top of a build. */
+    /** Returns true for the top of a Gradle build with benchmarks. The build around it never makes their jar. */
+    private static boolean standsAlone(Path folder) {
+        return hasSettings(folder)
+                && !Files.exists(folder.resolve("pom.xml"))
+                && BenchmarkJars.files(folder, GRADLE::contains).stream()
+                        .anyMatch(file -> Poms.read(file).contains("jmh"));
+    }
+
     private static boolean hasSettings(Path folder) {
         return Files.exists(folder.resolve("settings.gradle")) || Files.exists(folder.resolve("settings.gradle.kts"));
     }

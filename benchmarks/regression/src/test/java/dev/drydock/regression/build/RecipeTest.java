@@ -66,6 +66,19 @@ class RecipeTest {
     }
 
     @Test
+    void aNestedGradleBuildWithBenchmarksIsBuiltAloneByTheWrapperAroundIt() throws IOException {
+        Path top = with("top", "gradlew", ".git");
+        Files.writeString(top.resolve("settings.gradle"), "includeBuild 'lib'");
+        Path nested = with("top/lib", "settings.gradle");
+        assertThat(Recipe.project(nested, top)).contains(top);
+
+        Files.writeString(with("top/lib/a").resolve("build.gradle"), "plugins { id 'me.champeau.jmh' }");
+        assertThat(Recipe.project(nested.resolve("a"), top)).contains(nested);
+        assertThat(command(nested)).isEqualTo("../gradlew -q jmhJar");
+        assertThat(command(with("top/clone", "settings.gradle", ".git"))).isEqualTo("gradle -q jmhJar");
+    }
+
+    @Test
     void aModuleIsBuiltWithItsProject() throws IOException {
         Path top = with("top", "pom.xml");
         Path module = with("top/queue", "pom.xml");
@@ -75,7 +88,6 @@ class RecipeTest {
         assertThat(Recipe.project(sources, place)).contains(top);
         assertThat(Recipe.project(module, module)).contains(module);
         assertThat(Recipe.project(other, place)).contains(other);
-        assertThat(Recipe.project(with("top/own", "settings.gradle"), place)).contains(top.resolve("own"));
         assertThat(Recipe.project(with("plain"), place)).isEmpty();
     }
 
