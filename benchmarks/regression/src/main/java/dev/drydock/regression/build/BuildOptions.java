@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * User options for builds.
@@ -21,7 +22,7 @@ import java.util.stream.Collectors;
  * @param command value of {@code --build}: a shell command that builds a checkout
  * @param scenarios true if scenarios are measured instead of methods; a build then contains Drydock itself
  * @param plugins values of {@code --plugin}, for scenarios
- * @param results the files that the command writes
+ * @param files the other files that the command names, which a build must leave in place
  * @param notes receives sentences for the user, such as {@code Building 728fead ...}
  */
 public record BuildOptions(
@@ -30,16 +31,23 @@ public record BuildOptions(
         Optional<String> command,
         boolean scenarios,
         List<Path> plugins,
-        List<Path> results,
+        List<Path> files,
         Consumer<String> notes) {
     public BuildOptions {
         plugins = List.copyOf(plugins);
-        results = List.copyOf(results);
+        files = List.copyOf(files);
     }
 
     /** Returns true if the user's command may create plug-ins, which are then needed in their places. */
     boolean buildsPlugins() {
         return command.isPresent() && !plugins.isEmpty();
+    }
+
+    /** Lists the absolute paths of all files that the command names. */
+    Stream<Path> paths() {
+        return Stream.of(jar.stream().toList(), plugins, files)
+                .flatMap(List::stream)
+                .map(folder::resolve);
     }
 
     /** Warns if a jar of the new build may lack the latest changes. */

@@ -4,15 +4,17 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.record.files.FileTree;
-import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -22,10 +24,6 @@ import java.util.stream.Stream;
  */
 final class CleanBuild {
     static final String ASIDE = ".drydock-aside";
-
-    /** Maven deletes these when their source is gone, but only while its notes list them. */
-    private static final Pattern COMPILED =
-            Pattern.compile("(test-)?classes/.*\\.class|generated-(test-)?sources/(test-)?annotations/.*");
 
     private final List<Path> targets;
     private final List<Path> inUse;
@@ -50,10 +48,13 @@ final class CleanBuild {
      */
     void run(String name, Runnable build, Runnable again) {
         EnvironmentException failure;
-        Cleanup cleanup = Cleanup.later(() -> targets.forEach(this::bringBackOrWarn));
+        AtomicBoolean unfinished = new AtomicBoolean();
+        Cleanup cleanup = Cleanup.later(() -> targets.forEach(target -> finish(target, unfinished.get())));
         try {
             targets.forEach(this::setAside);
+            unfinished.set(true);
             build.run();
+            unfinished.set(false);
             return;
         } catch (EnvironmentException e) {
             if (targets.isEmpty() || Thread.currentThread().isInterrupted()) {
@@ -73,23 +74,20 @@ final class CleanBuild {
             // A killed Drydock may have left some.
             bringBack(target);
             List<Path> staying = new ArrayList<>(inUse);
-            staying.addAll(FileTree.find(target, Integer.MAX_VALUE, (file, _) -> stays(target, file)));
+            staying.addAll(FileTree.find(
+                    target, Integer.MAX_VALUE, (file, kind) -> !kind.isDirectory() && stays(target, file)));
             move(target, target.resolve(ASIDE), staying);
         } catch (IOException e) {
             throw new EnvironmentException("Cannot move the files in " + target + ": " + Reason.of(e) + ".");
         }
     }
 
-    /** Another Drydock may be using jars, logs and results. The build writes its own jars again. */
+    /** Another Drydock may be writing logs and results, and links are the user's way to place things elsewhere. */
     private static boolean stays(Path target, Path file) {
         String name = file.getFileName().toString();
-        return (target.equals(file.getParent()) && (name.endsWith(".jar") || name.endsWith(".log")))
-                || (!isCompiled(target, file) && Checkout.hasResults(file));
-    }
-
-    private static boolean isCompiled(Path target, Path file) {
-        return COMPILED.matcher(target.relativize(file).toString().replace(File.separatorChar, '/'))
-                .matches();
+        return Files.isSymbolicLink(file)
+                || (target.equals(file.getParent()) && name.endsWith(".log"))
+                || (!name.endsWith(".class") && Checkout.hasResults(file));
     }
 
     /** Moves the content of a folder, except the files that stay and those whose place is taken. */
@@ -105,25 +103,51 @@ final class CleanBuild {
         }
     }
 
+    private void finish(Path target, boolean undo) {
+        try {
+            if (undo) {
+                removeReplacements(target);
+            }
+            bringBack(target);
+        } catch (IOException e) {
+            warn.accept("warning: some earlier files of " + target + " are still in its folder " + ASIDE + ": "
+                    + Reason.of(e) + ".");
+        }
+    }
+
+    /** Removes the new files that are in the place of old ones. */
+    private static void removeReplacements(Path target) throws IOException {
+        Path aside = target.resolve(ASIDE);
+        for (Path old : FileTree.find(aside, Integer.MAX_VALUE, (_, kind) -> !kind.isDirectory())) {
+            Path place = target.resolve(aside.relativize(old));
+            if (Files.isRegularFile(place) && !stays(target, place)) {
+                Files.delete(place);
+            }
+        }
+    }
+
     /** Leaves what an incremental build would have left: the new files, and the old ones that Maven does not delete. */
     private static void bringBack(Path target) throws IOException {
         Path aside = target.resolve(ASIDE);
-        for (Path file : FileTree.find(
-                aside, Integer.MAX_VALUE, (each, kind) -> !kind.isDirectory() && isCompiled(aside, each))) {
-            if (Files.exists(target.resolve(aside.relativize(file).getName(0)))) {
-                Files.delete(file);
+        for (Path list : FileTree.find(aside, Integer.MAX_VALUE, (file, _) -> file.endsWith("createdFiles.lst"))) {
+            if (Files.exists(target.resolve(aside.relativize(list)))) {
+                removeCompiled(list, aside);
             }
         }
         move(aside, target, List.of());
         FileTree.remove(aside);
     }
 
-    private void bringBackOrWarn(Path target) {
-        try {
-            bringBack(target);
-        } catch (IOException e) {
-            warn.accept("warning: some earlier files of " + target + " are still in its folder " + ASIDE + ": "
-                    + Reason.of(e) + ".");
+    /** Removes what an earlier compilation made, as Maven does before the next. Nothing else would, once its list is replaced. */
+    private static void removeCompiled(Path list, Path aside) throws IOException {
+        Path classes = aside.resolve(list.getParent().getParent().endsWith("testCompile") ? "test-classes" : "classes");
+        Set<String> names = new String(Files.readAllBytes(list), StandardCharsets.UTF_8)
+                .lines()
+                .collect(Collectors.toSet());
+        for (Path file : FileTree.find(classes, Integer.MAX_VALUE, (_, kind) -> kind.isRegularFile())) {
+            if (names.contains(classes.relativize(file).toString())) {
+                Files.delete(file);
+            }
         }
     }
 }

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -55,10 +56,13 @@ final class Poms {
         String head = REST.matcher(read(pom)).replaceFirst("");
         // The parent's group comes last, because it is only the default.
         String name = nameIn(PARENT.matcher(head).replaceFirst("") + head);
-        return PROPERTY.matcher(name)
-                .replaceAll(property -> Matcher.quoteReplacement(values(key(property), head + new Poms(pom).text())
-                        .findFirst()
-                        .orElse("")));
+        return expanded(name, () -> head + new Poms(pom).text(), "");
+    }
+
+    private static String expanded(String text, Supplier<String> definitions, String unknown) {
+        return PROPERTY.matcher(text)
+                .replaceAll(property -> Matcher.quoteReplacement(
+                        values(key(property), definitions.get()).findFirst().orElse(unknown)));
     }
 
     private static String nameIn(String text) {
@@ -121,11 +125,11 @@ final class Poms {
         Path pom = file(place);
         String text = read(pom);
         if (built.putIfAbsent(pom, text) == null) {
-            MODULE.matcher(text)
-                    .results()
-                    .forEach(module ->
-                            addModule(pom.resolveSibling(module.group(1).strip())));
             addParentOf(pom, text);
+            for (MatchResult module : MODULE.matcher(text).results().toList()) {
+                // The usual property without a definition is ${basedir}.
+                addModule(pom.resolveSibling(expanded(module.group(1).strip(), () -> text + text(), ".")));
+            }
         }
     }
 

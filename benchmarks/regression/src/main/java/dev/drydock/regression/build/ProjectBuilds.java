@@ -206,11 +206,7 @@ final class ProjectBuilds {
         if (options.command().isEmpty() && recipe.isMaven()) {
             BuildRun.endLeftover(pid);
             Path second = kept.log(key + "-again.log");
-            new CleanBuild(
-                            folder,
-                            Stream.concat(
-                                    machine.inUse(), options.results().stream().map(options.folder()::resolve)),
-                            warn)
+            new CleanBuild(folder, Stream.concat(machine.inUse(), options.paths()), warn)
                     .run(name, () -> build.accept(log), () -> build.accept(second));
             Files.deleteIfExists(second);
         } else {

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("process")
 class CleanBuildTest {
     private static final String COUNTS = "{\"jdk\": 25, \"counts\": {}}";
+    private static final String LIST = "maven-status/maven-compiler-plugin/compile/default-compile/createdFiles.lst";
     private static final String PACK = "mkdir -p target; cp bench.jar target/benchmarks.jar\n";
 
     private Repository repository;
@@ -35,7 +36,7 @@ class CleanBuildTest {
     void create(@TempDir Path place) throws IOException {
         repository = Repository.in(place);
         write(".gitignore", "target/");
-        write("pom.xml", "<module>lib</module>");
+        write("pom.xml", "<module>${basedir}/${name}</module><name>lib</name>");
         write("lib/pom.xml", "");
         Repository.jar(file("bench.jar"), "one");
     }
@@ -58,7 +59,7 @@ class CleanBuildTest {
                 Optional.empty(),
                 false,
                 List.of(),
-                List.of(Path.of("target/saved/new.jsonl")),
+                List.of(Path.of("target/saved/new.jsonl"), Path.of("target/old.jar")),
                 repository.notes()::add);
         return new Builds(options, repository.machine());
     }
@@ -110,7 +111,8 @@ class CleanBuildTest {
     @ValueSource(strings = {"", CleanBuild.ASIDE + "/"})
     void theBuildSeesOnlyWhatOthersMayUseAndLeavesWhatMavenWould(String place) throws IOException {
         List<String> staying = List.of("old.jar", "run.log", "reports/counts.json");
-        List<String> returning = List.of("stamp", "reports/notes.txt", "saved/a.txt", "old/A.class", "classes/a.log");
+        List<String> returning = List.of(
+                "stamp", "reports/notes.txt", "saved/a.txt", "lib.jar", "classes/Unpacked.class", "classes/a.log");
         for (String name : staying) {
             write("target/" + name, name.endsWith(".json") ? COUNTS : name);
         }
@@ -118,11 +120,13 @@ class CleanBuildTest {
             write("target/" + place + name, name);
         }
         write("target/" + place + "classes/A.class", "old");
-        write("target/classes/gone/B.class", "old");
+        write("target/" + place + "classes/gone/B.class", "old");
+        write("target/" + place + LIST, "A.class\ngone/B.class\n");
         write("lib/target/classes/C.class", "old");
 
         maven("find target/* lib/target/* -type f >seen; test -d target/saved || exit 1\n"
-                        + "mkdir target/classes; printf new >target/classes/A.class\n" + PACK)
+                        + "mkdir target/classes; printf new >target/classes/A.class\n"
+                        + "mkdir -p $(dirname target/" + LIST + "); echo A.class >target/" + LIST + "\n" + PACK)
                 .current();
 
         assertThat(Files.readAllLines(file("seen")))
@@ -131,8 +135,8 @@ class CleanBuildTest {
         assertThat(filesIn("target"))
                 .containsAll(staying)
                 .containsAll(returning)
-                .contains("classes/A.class", "benchmarks.jar")
-                .hasSize(staying.size() + returning.size() + 2);
+                .contains("classes/A.class", "benchmarks.jar", LIST)
+                .hasSize(staying.size() + returning.size() + 3);
         assertThat(file("target/classes/A.class")).hasContent("new");
         assertThat(returning)
                 .allSatisfy(name -> assertThat(file("target/" + name)).hasContent(name));
@@ -155,11 +159,17 @@ class CleanBuildTest {
 
     @Test
     void aFailedBuildLosesNothing() throws IOException {
-        write("target/classes/A.class", "");
-        write("target/notes/a.txt", "");
+        List<String> names = List.of("classes/A.class", "download.bin", LIST);
+        for (String name : names) {
+            write("target/" + name, "A.class");
+        }
+        Builds builds = maven("[ -f target/download.bin ] || { mkdir -p target/classes $(dirname target/" + LIST
+                + "); touch target/download.bin target/" + LIST + "; }; echo broken; exit 1");
 
-        assertThatThrownBy(maven("echo broken; exit 1")::current).hasMessageContaining("broken");
+        assertThatThrownBy(builds::current).hasMessageContaining("broken");
 
-        assertThat(filesIn("target")).containsExactlyInAnyOrder("classes/A.class", "notes/a.txt");
+        assertThat(filesIn("target"))
+                .containsExactlyInAnyOrderElementsOf(names)
+                .allSatisfy(name -> assertThat(file("target/" + name)).hasContent("A.class"));
     }
 }

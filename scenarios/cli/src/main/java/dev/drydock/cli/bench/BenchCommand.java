@@ -288,12 +288,16 @@ public final class BenchCommand implements Callable<Integer> {
     }
 
     private static boolean isSame(String one, String other) {
+        return path(one)
+                .flatMap(first -> path(other).filter(second -> FileTree.isSame(first, second)))
+                .isPresent();
+    }
+
+    private static Optional<Path> path(String text) {
         try {
-            return FileTree.isSame(
-                    Path.of(one).toAbsolutePath().normalize(),
-                    Path.of(other).toAbsolutePath().normalize());
+            return Optional.of(Path.of(text).toAbsolutePath().normalize());
         } catch (InvalidPathException noFile) {
-            return false;
+            return Optional.empty();
         }
     }
 
@@ -346,7 +350,11 @@ public final class BenchCommand implements Callable<Integer> {
                 Optional.ofNullable(build),
                 scenarios,
                 scenarios ? scenario.plugins() : List.of(),
-                Stream.concat(answers.save().stream(), Stream.ofNullable(counts))
+                Stream.of(
+                                answers.save(),
+                                Optional.ofNullable(counts),
+                                Optional.ofNullable(against).flatMap(BenchCommand::path))
+                        .flatMap(Optional::stream)
                         .toList(),
                 this::note));
     }
