@@ -49,10 +49,17 @@ final class CleanBuild {
     void run(String name, Runnable build, Runnable again) {
         EnvironmentException failure;
         AtomicBoolean unfinished = new AtomicBoolean();
-        Cleanup cleanup = Cleanup.later(() -> targets.forEach(target -> finish(target, unfinished.get())));
+        Cleanup cleanup = Cleanup.later(() -> {
+            synchronized (this) {
+                targets.forEach(target -> finish(target, unfinished.get()));
+            }
+        });
         try {
-            targets.forEach(this::setAside);
-            unfinished.set(true);
+            // Ctrl-C must not bring files back while others are still being moved.
+            synchronized (this) {
+                targets.forEach(this::setAside);
+                unfinished.set(true);
+            }
             build.run();
             unfinished.set(false);
             return;
@@ -85,8 +92,7 @@ final class CleanBuild {
     /** Another Drydock may be writing logs and results, and links are the user's way to place things elsewhere. */
     private static boolean stays(Path target, Path file) {
         String name = file.getFileName().toString();
-        return Files.isSymbolicLink(file)
-                || (target.equals(file.getParent()) && name.endsWith(".log"))
+        return (target.equals(file.getParent()) && (name.endsWith(".log") || Files.isSymbolicLink(file)))
                 || (!name.endsWith(".class") && Checkout.hasResults(file));
     }
 
