@@ -8,9 +8,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -56,23 +54,15 @@ final class Poms {
         String head = REST.matcher(read(pom)).replaceFirst("");
         // The parent's group comes last, because it is only the default.
         String name = nameIn(PARENT.matcher(head).replaceFirst("") + head);
-        return expanded(name, () -> head + new Poms(pom).text(), "");
-    }
-
-    private static String expanded(String text, Supplier<String> definitions, String unknown) {
-        return PROPERTY.matcher(text)
-                .replaceAll(property -> Matcher.quoteReplacement(
-                        values(key(property), definitions.get()).findFirst().orElse(unknown)));
+        return PROPERTY.matcher(name)
+                .replaceAll(property -> Matcher.quoteReplacement(values(key(property), head + new Poms(pom).text())
+                        .findFirst()
+                        .orElse("")));
     }
 
     private static String nameIn(String text) {
         return values("groupId", text).findFirst().orElse("") + ":"
                 + values("artifactId", text).findFirst().orElse("");
-    }
-
-    /** Lists the folders of the project and its modules. */
-    Stream<Path> folders() {
-        return built.keySet().stream().map(Path::getParent).filter(Objects::nonNull);
     }
 
     boolean builds(Path folder) {
@@ -125,11 +115,11 @@ final class Poms {
         Path pom = file(place);
         String text = read(pom);
         if (built.putIfAbsent(pom, text) == null) {
+            MODULE.matcher(text)
+                    .results()
+                    .forEach(module ->
+                            addModule(pom.resolveSibling(module.group(1).strip())));
             addParentOf(pom, text);
-            for (MatchResult module : MODULE.matcher(text).results().toList()) {
-                // The usual property without a definition is ${basedir}.
-                addModule(pom.resolveSibling(expanded(module.group(1).strip(), () -> text + text(), ".")));
-            }
         }
     }
 

@@ -62,6 +62,10 @@ final class ProfiledBuilds {
                             recorders.get(i).options(known, recordings.getLast())));
             ProfiledProcess old = process(round, 0, recordings.getFirst());
             ProfiledProcess now = process(round, 1, recordings.getLast());
+            if (!isScenario() && (old.hasUnmeasuredBytes() || now.hasUnmeasuredBytes())) {
+                old = old.withoutOtherThreads();
+                now = now.withoutOtherThreads();
+            }
             double least = cost == ProfiledCost.TIME ? old.perOperation(cost) : old.sampledBytes();
             double most = cost == ProfiledCost.TIME ? now.perOperation(cost) : now.sampledBytes();
             if (cost == ProfiledCost.TIME) {

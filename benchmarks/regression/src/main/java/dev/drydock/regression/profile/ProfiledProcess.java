@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * @param turns of this process only
  */
 record ProfiledProcess(List<ProcessTurn> turns, Recording recording) {
-    private static final double MOST_SCALING = 1.25;
+    private static final double MOST_ERROR = 1.25;
 
     /** Mean cost of a measured operation. Like the samples, it includes rare costs. */
     double perOperation(ProfiledCost cost) {
@@ -30,15 +30,23 @@ record ProfiledProcess(List<ProcessTurn> turns, Recording recording) {
         return Double.isFinite(ratio) ? ratio * itsTime : Double.POSITIVE_INFINITY;
     }
 
-    /**
-     * Returns the bytes to distribute among the samples. Their weights are bytes too, so a large difference from the measurement
-     * means that they cover other work, and scaling them would make unchanged methods grow.
-     */
+    /** Returns the bytes that the samples can explain. Their weights are bytes too, so they may be scaled up only a little. */
     double sampledBytes() {
-        double sampled = sampled(ProfiledCost.BYTES);
-        return sampled > 0 && Double.isFinite(sampled)
-                ? Math.clamp(perOperation(ProfiledCost.BYTES), sampled / MOST_SCALING, sampled * MOST_SCALING)
-                : perOperation(ProfiledCost.BYTES);
+        double most = MOST_ERROR * sampled(ProfiledCost.BYTES);
+        return most > 0 ? Math.min(most, perOperation(ProfiledCost.BYTES)) : perOperation(ProfiledCost.BYTES);
+    }
+
+    /** Returns true if the samples have bytes that the turns did not measure, such as those of a fixture's own threads. */
+    boolean hasUnmeasuredBytes() {
+        return sampled(ProfiledCost.BYTES) > MOST_ERROR * perOperation(ProfiledCost.BYTES);
+    }
+
+    ProfiledProcess withoutOtherThreads() {
+        return new ProfiledProcess(
+                turns,
+                new Recording(
+                        recording.time(),
+                        recording.bytes().stream().filter(Sample::isInLoop).toList()));
     }
 
     /** Returns the weight of the samples per operation. */
