@@ -80,13 +80,18 @@ final class CleanBuild {
         try {
             // A killed Drydock may have left some.
             bringBack(target);
-            List<Path> staying = new ArrayList<>(inUse);
-            staying.addAll(FileTree.find(
-                    target, Integer.MAX_VALUE, (file, kind) -> !kind.isDirectory() && stays(target, file)));
-            move(target, target.resolve(ASIDE), staying);
+            move(target, target.resolve(ASIDE), staying(target));
         } catch (IOException e) {
             throw new EnvironmentException("Cannot move the files in " + target + ": " + Reason.of(e) + ".");
         }
+    }
+
+    private List<Path> staying(Path target) throws IOException {
+        List<Path> staying = new ArrayList<>(inUse);
+        staying.add(target.resolve(ASIDE));
+        staying.addAll(
+                FileTree.find(target, Integer.MAX_VALUE, (file, kind) -> !kind.isDirectory() && stays(target, file)));
+        return staying;
     }
 
     /** Another Drydock may be writing logs and results, and links are the user's way to place things elsewhere. */
@@ -98,9 +103,9 @@ final class CleanBuild {
 
     /** Moves the content of a folder, except the files that stay and those whose place is taken. */
     private static void move(Path from, Path to, List<Path> staying) throws IOException {
-        for (Path file : FileTree.find(from, 1, (each, _) -> !each.equals(from) && !staying.contains(each))) {
+        for (Path file : movable(from, staying)) {
             Path place = to.resolve(file.getFileName());
-            if (!Files.exists(place, NOFOLLOW_LINKS) && staying.stream().noneMatch(each -> each.startsWith(file))) {
+            if (!Files.exists(place, NOFOLLOW_LINKS) && !holds(file, staying)) {
                 Files.createDirectories(to);
                 Files.move(file, place, StandardCopyOption.ATOMIC_MOVE);
             } else if (Files.isDirectory(file, NOFOLLOW_LINKS) && !Files.isRegularFile(place)) {
@@ -109,10 +114,18 @@ final class CleanBuild {
         }
     }
 
+    private static List<Path> movable(Path folder, List<Path> staying) throws IOException {
+        return FileTree.find(folder, 1, (each, _) -> !each.equals(folder) && !staying.contains(each));
+    }
+
+    private static boolean holds(Path folder, List<Path> files) {
+        return files.stream().anyMatch(each -> each.startsWith(folder));
+    }
+
     private void finish(Path target, boolean undo) {
         try {
             if (undo) {
-                removeReplacements(target);
+                remove(target, staying(target));
             }
             bringBack(target);
         } catch (IOException e) {
@@ -121,13 +134,13 @@ final class CleanBuild {
         }
     }
 
-    /** Removes the new files that are in the place of old ones. */
-    private static void removeReplacements(Path target) throws IOException {
-        Path aside = target.resolve(ASIDE);
-        for (Path old : FileTree.find(aside, Integer.MAX_VALUE, (_, kind) -> !kind.isDirectory())) {
-            Path place = target.resolve(aside.relativize(old));
-            if (Files.isRegularFile(place) && !stays(target, place)) {
-                Files.delete(place);
+    /** Removes what an unfinished build has made. Beside the old files, its notes would make Maven skip steps. */
+    private static void remove(Path folder, List<Path> staying) throws IOException {
+        for (Path file : movable(folder, staying)) {
+            if (!holds(file, staying)) {
+                FileTree.remove(file);
+            } else if (Files.isDirectory(file, NOFOLLOW_LINKS)) {
+                remove(file, staying);
             }
         }
     }

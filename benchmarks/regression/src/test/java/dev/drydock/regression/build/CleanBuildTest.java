@@ -36,7 +36,7 @@ class CleanBuildTest {
     void create(@TempDir Path place) throws IOException {
         repository = Repository.in(place);
         write(".gitignore", "target/");
-        write("pom.xml", "<module>${basedir}/${name}</module><name>lib</name>");
+        write("pom.xml", "<module>${basedir}/l${rest}</module>");
         write("lib/pom.xml", "");
         Repository.jar(file("bench.jar"), "one");
     }
@@ -123,8 +123,10 @@ class CleanBuildTest {
         write("target/" + place + "classes/gone/B.class", "old");
         write("target/" + place + LIST, "A.class\ngone/B.class\n");
         write("lib/target/classes/C.class", "old");
+        write("other/pom.xml", "");
+        write("other/target/input.txt", "");
 
-        maven("find target/* lib/target/* -type f >seen; test -d target/saved || exit 1\n"
+        maven("find target/* lib/target/* -type f >seen; test -d target/saved -a -f other/target/input.txt || exit 1\n"
                         + "mkdir target/classes; printf new >target/classes/A.class\n"
                         + "mkdir -p $(dirname target/" + LIST + "); echo A.class >target/" + LIST + "\n" + PACK)
                 .current();
@@ -157,14 +159,16 @@ class CleanBuildTest {
                 .contains("cannot be built from scratch", "no input");
     }
 
+    /** The build writes files in the place of old ones, of an old folder, and of nothing. */
     @Test
-    void aFailedBuildLosesNothing() throws IOException {
-        List<String> names = List.of("classes/A.class", "download.bin", LIST);
+    void aFailedBuildLeavesTargetAsItWas() throws IOException {
+        List<String> names = List.of("classes/A.class", "download.bin", "notes/a.txt", "old.jar", "saved/a.txt", LIST);
         for (String name : names) {
             write("target/" + name, "A.class");
         }
-        Builds builds = maven("[ -f target/download.bin ] || { mkdir -p target/classes $(dirname target/" + LIST
-                + "); touch target/download.bin target/" + LIST + "; }; echo broken; exit 1");
+        Builds builds = maven("cd target; [ -f download.bin ] || { mkdir -p classes $(dirname " + LIST
+                + "); touch download.bin notes marker saved/marker classes/B.class " + LIST
+                + "; }; echo broken; exit 1");
 
         assertThatThrownBy(builds::current).hasMessageContaining("broken");
 
