@@ -7,9 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -35,9 +33,6 @@ final class Poms {
 
     private static final Pattern PLUGIN = Pattern.compile("<plugin>.*?</plugin>", Pattern.DOTALL);
     private static final Pattern PROPERTY = Pattern.compile("\\$\\{([^}]+)}");
-
-    private static final Pattern BASEDIR = Pattern.compile("^\\$\\{(project\\.)?basedir}/");
-    private static final int MODULE_DEPTH = 4;
 
     /** A range, or the newest version. */
     private static final Pattern NEWEST = Pattern.compile(",|^(LATEST|RELEASE)$");
@@ -68,11 +63,6 @@ final class Poms {
     private static String nameIn(String text) {
         return values("groupId", text).findFirst().orElse("") + ":"
                 + values("artifactId", text).findFirst().orElse("");
-    }
-
-    /** Lists the folders of the project and its modules. */
-    Stream<Path> folders() {
-        return built.keySet().stream().map(Path::getParent).filter(Objects::nonNull);
     }
 
     boolean builds(Path folder) {
@@ -127,33 +117,9 @@ final class Poms {
         if (built.putIfAbsent(pom, text) == null) {
             MODULE.matcher(text)
                     .results()
-                    .flatMap(module -> places(pom, module.group(1).strip()).stream())
-                    .forEach(this::addModule);
+                    .forEach(module ->
+                            addModule(pom.resolveSibling(module.group(1).strip())));
             addParentOf(pom, text);
-        }
-    }
-
-    /** Finds what the name of a module may mean. A property can get any value, also from a profile or the command line. */
-    private static List<Path> places(Path pom, String module) {
-        Path named =
-                pom.resolveSibling(BASEDIR.matcher(module).replaceFirst("")).normalize();
-        Path known = named;
-        while (known.getParent() != null && PROPERTY.matcher(known.toString()).find()) {
-            known = known.getParent();
-        }
-        if (known.equals(named)) {
-            return List.of(named);
-        }
-        Pattern meant = Pattern.compile(
-                PROPERTY.splitAsStream(named + "/").map(Pattern::quote).collect(Collectors.joining(".*")));
-        try {
-            return FileTree.find(
-                    known,
-                    MODULE_DEPTH,
-                    (file, _) -> file.endsWith("pom.xml")
-                            && meant.matcher(file.getParent() + "/").matches());
-        } catch (IOException unreadable) {
-            return List.of();
         }
     }
 

@@ -62,13 +62,16 @@ final class ProfiledBuilds {
                             recorders.get(i).options(known, recordings.getLast())));
             ProfiledProcess old = process(round, 0, recordings.getFirst());
             ProfiledProcess now = process(round, 1, recordings.getLast());
-            if (!isScenario() && (old.hasUnmeasuredBytes() || now.hasUnmeasuredBytes())) {
-                old = old.withoutOtherThreads();
-                now = now.withoutOtherThreads();
-            }
-            double least = cost == ProfiledCost.TIME ? old.perOperation(cost) : old.sampledBytes();
-            double most = cost == ProfiledCost.TIME ? now.perOperation(cost) : now.sampledBytes();
-            if (cost == ProfiledCost.TIME) {
+            double least = old.perOperation(cost);
+            double most = now.perOperation(cost);
+            if (cost == ProfiledCost.BYTES) {
+                if (!isScenario() && (old.hasUnmeasuredBytes() || now.hasUnmeasuredBytes())) {
+                    old = old.withoutOtherThreads();
+                    now = now.withoutOtherThreads();
+                }
+                least = old.sampledBytes();
+                most = now.sampledBytes();
+            } else {
                 // A single process can be twice as slow as others, in all methods alike. The growth is known more
                 // precisely; the profiler's own cost can only reduce it.
                 double seen = Math.clamp(most / least, Math.min(1, growth), growth);

@@ -11,7 +11,8 @@ import java.util.stream.Stream;
  * @param turns of this process only
  */
 record ProfiledProcess(List<ProcessTurn> turns, Recording recording) {
-    private static final double MOST_ERROR = 1.25;
+    /** Scaling by this factor is too little to make an unchanged method stand out in a {@link ProfileComparison}. */
+    private static final double MOST_ERROR = 1.15;
 
     /** Mean cost of a measured operation. Like the samples, it includes rare costs. */
     double perOperation(ProfiledCost cost) {
@@ -32,8 +33,9 @@ record ProfiledProcess(List<ProcessTurn> turns, Recording recording) {
 
     /** Returns the bytes that the samples can explain. Their weights are bytes too, so they may be scaled up only a little. */
     double sampledBytes() {
-        double most = MOST_ERROR * sampled(ProfiledCost.BYTES);
-        return most > 0 ? Math.min(most, perOperation(ProfiledCost.BYTES)) : perOperation(ProfiledCost.BYTES);
+        double sampled = sampled(ProfiledCost.BYTES);
+        double measured = perOperation(ProfiledCost.BYTES);
+        return sampled > 0 && measured > MOST_ERROR * sampled ? sampled : measured;
     }
 
     /** Returns true if the samples have bytes that the turns did not measure, such as those of a fixture's own threads. */

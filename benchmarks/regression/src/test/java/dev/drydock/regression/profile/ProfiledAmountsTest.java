@@ -56,7 +56,7 @@ class ProfiledAmountsTest {
     void samplesOfBytesAreScaledOnlyALittle() {
         assertThat(List.of(0.001, 0.011, 1.0))
                 .extracting(measured -> process(measured).sampledBytes())
-                .containsExactly(0.001, 0.011, 0.0125);
+                .containsExactly(0.001, 0.011, 0.01);
         assertThat(List.of(0.001, 0.009, 1.0))
                 .extracting(measured -> process(measured).hasUnmeasuredBytes())
                 .containsExactly(true, false, false);
