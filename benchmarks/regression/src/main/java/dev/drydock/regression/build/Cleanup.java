@@ -14,6 +14,7 @@ final class Cleanup implements AutoCloseable {
     }
 
     private final Runnable action;
+    private boolean done;
 
     private Cleanup(Runnable action) {
         this.action = action;
@@ -33,7 +34,7 @@ final class Cleanup implements AutoCloseable {
             ending = true;
         }
         for (Cleanup next = newest(); next != null; next = newest()) {
-            next.action.run();
+            next.runOnce();
         }
     }
 
@@ -46,17 +47,22 @@ final class Cleanup implements AutoCloseable {
     @Override
     @SuppressWarnings("LoopConditionChecker")
     public void close() {
-        boolean mine;
+        runOnce();
         boolean over;
         synchronized (OPEN) {
             over = ending;
-            mine = OPEN.remove(this);
+            OPEN.remove(this);
         }
         while (over) {
             // The program is ending. Continuing would report a false failure.
             LockSupport.park();
         }
-        if (mine) {
+    }
+
+    /** A second caller waits for the first, so that the program does not end in the middle of the action. */
+    private synchronized void runOnce() {
+        if (!done) {
+            done = true;
             action.run();
         }
     }

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,24 +28,51 @@ class EndedDrydockTest {
         }
     }
 
+    /** Is ended in the middle of a cleanup. */
+    static final class Cleaning {
+        private Cleaning() {}
+
+        public static void main(String[] args) {
+            Cleanup.later(() -> {
+                        Thread.ofPlatform().start(() -> System.exit(0));
+                        LockSupport.parkNanos(Duration.ofMillis(500).toNanos());
+                        System.out.print("finished");
+                    })
+                    .close();
+        }
+    }
+
+    private Process start(Class<?> main, String... arguments) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-cp",
+                System.getProperty("java.class.path"),
+                main.getName());
+        builder.command().addAll(List.of(arguments));
+        return builder.redirectErrorStream(true)
+                .redirectOutput(place.resolve("output").toFile())
+                .start();
+    }
+
+    @Test
+    void aCleanupThatHasBegunIsFinished() throws IOException {
+        assertEnded(start(Cleaning.class).toHandle());
+
+        assertThat(output()).isEqualTo("finished");
+    }
+
     /** Starts it and waits until its build runs; returns the shell of the build. */
     private ProcessHandle startBuild(Repository repository, ProcessHandle[] drydock) throws Exception {
         Path pid = place.resolve("pid");
         Files.deleteIfExists(pid);
         String build = "echo $$ >'" + pid + ".new'; mv '" + pid + ".new' '" + pid + "'; sleep 1000 & wait";
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Building.class.getName(),
-                        repository.folder().toString(),
-                        repository.kept().toString(),
-                        build)
-                .redirectErrorStream(true)
-                .redirectOutput(place.resolve("output").toFile())
-                .start();
+        Process process = start(
+                Building.class,
+                repository.folder().toString(),
+                repository.kept().toString(),
+                build);
         while (!Files.exists(pid)) {
             assertThat(process.isAlive()).as(() -> output()).isTrue();
             Thread.sleep(10);
