@@ -31,11 +31,14 @@ final class CleanBuild {
 
     /** @param inUse files and folders that this process, or another shard, needs; they may not exist yet */
     CleanBuild(Path project, Stream<Path> inUse, Consumer<String> warn) {
-        this.targets = new Poms(project)
-                .folders()
+        List<Path> all = Poms.folders(project).stream()
                 .map(module -> FileTree.real(module.resolve("target")))
                 .filter(Files::isDirectory)
                 .distinct()
+                .toList();
+        // One inside another moves with it.
+        this.targets = all.stream()
+                .filter(target -> all.stream().filter(target::startsWith).count() == 1)
                 .toList();
         this.inUse = inUse.map(FileTree::real).toList();
         this.warn = warn;

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
@@ -63,6 +64,15 @@ final class Poms {
     private static String nameIn(String text) {
         return values("groupId", text).findFirst().orElse("") + ":"
                 + values("artifactId", text).findFirst().orElse("");
+    }
+
+    /** Lists the folders that Maven may build. If a module cannot be found, as when a property names it, any POM may be meant. */
+    static List<Path> folders(Path project) {
+        Set<Path> poms = new HashSet<>(new Poms(project).built.keySet());
+        if (poms.removeIf(pom -> !Files.isRegularFile(pom))) {
+            poms.addAll(BenchmarkJars.files(project, name -> name.startsWith("pom") && name.endsWith(".xml")));
+        }
+        return poms.stream().map(Path::getParent).toList();
     }
 
     boolean builds(Path folder) {

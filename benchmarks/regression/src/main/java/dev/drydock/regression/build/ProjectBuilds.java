@@ -100,7 +100,9 @@ final class ProjectBuilds {
         List<Path> jars = make(name, log, folder, named().map(this::absolute), kept.log(log + ".pid"), options.notes());
         // Output may be from an earlier "mvn install", and a reproducible jar keeps its date.
         Predicate<Path> current = options.command().isPresent() ? _ -> true : new Poms(folder)::builds;
-        warnOfInstalled(name, new PackedLibraries(top, jars, current), options.notes());
+        Predicate<Path> written = module -> BenchmarkJars.jars(module.resolve("target")).stream()
+                .anyMatch(jar -> jar.toFile().lastModified() > start.toEpochMilli());
+        warnOfInstalled(name, new PackedLibraries(top, jars, current.or(written)), options.notes());
         Path newest = ClassPath.newest(jars);
         if (Files.getLastModifiedTime(newest).toInstant().isBefore(start)) {
             // An incremental build rightly ignores many other files, unless it has written another jar.

@@ -36,7 +36,7 @@ class CleanBuildTest {
     void create(@TempDir Path place) throws IOException {
         repository = Repository.in(place);
         write(".gitignore", "target/");
-        write("pom.xml", "<module>${basedir}/l${rest}</module>");
+        write("pom.xml", "<module>lib</module>");
         write("lib/pom.xml", "");
         Repository.jar(file("bench.jar"), "one");
     }
@@ -144,6 +144,20 @@ class CleanBuildTest {
                 .allSatisfy(name -> assertThat(file("target/" + name)).hasContent(name));
         assertThat(filesIn("lib/target")).containsExactly("classes/C.class");
         assertThat(repository.notes()).noneMatch(note -> note.startsWith("warning"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a/lib", "${basedir}/a/lib", "${any}/pom.xml", "a\\lib"})
+    void aModuleIsBuiltFromScratchHoweverItIsNamed(String name) throws IOException {
+        write("pom.xml", "<module>" + name + "</module>");
+        write("a/lib/pom.xml", "");
+        write("a/lib/target/checkout/pom.xml", "");
+        write("a/lib/target/checkout/target/old.txt", "");
+
+        assertThatThrownBy(maven("ls a/lib/target >>seen; exit 1")::current).hasMessageContaining("failed");
+
+        assertThat(file("seen")).as("only the repeat sees it").hasContent("checkout");
+        assertThat(file("a/lib/target/checkout/target/old.txt")).exists();
     }
 
     @Test
