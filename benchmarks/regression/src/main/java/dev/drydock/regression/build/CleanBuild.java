@@ -90,10 +90,13 @@ final class CleanBuild {
     }
 
     private List<Path> staying(Path target) throws IOException {
+        Path aside = target.resolve(ASIDE);
         List<Path> staying = new ArrayList<>(inUse);
-        staying.add(target.resolve(ASIDE));
-        staying.addAll(
-                FileTree.find(target, Integer.MAX_VALUE, (file, kind) -> !kind.isDirectory() && stays(target, file)));
+        staying.add(aside);
+        staying.addAll(FileTree.find(
+                target,
+                Integer.MAX_VALUE,
+                (file, kind) -> !kind.isDirectory() && !file.startsWith(aside) && stays(target, file)));
         return staying;
     }
 
